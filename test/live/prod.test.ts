@@ -20,7 +20,8 @@ withNode(() => {
     const output = await cluster.shell(
       'node "$MILVUSC_LAST_RELEASE" apply --yes --cluster prod 2>&1',
     );
-    const [, reading] = /To see the password, run:\n(.*)/.exec(output);
+    // These are the words of the last release.
+    const [, reading] = /To read the password:\n(.*)/.exec(output);
 
     await expect(cluster.client("login")).rejects.toThrow(/UNAUTHENTICATED|illegal connection/);
     cluster.login = ["--password", (await cluster.shell(reading)).trim()];

@@ -100,14 +100,20 @@ export function readmePrograms(version, bucket = `${anyHost}:9000`) {
 /** The manual's `prod` as manifests, on one small node, with its bucket in a pod. */
 export function prodPrograms(version) {
   const small = "cpu 20m..2; memory 128Mi..4Gi";
-  const newer = replaced(
+  const prod = replaced(
     forRelease(environments, recent(version)),
     withBucket("objects.live-prod.svc.cluster.local:9000"),
     ["namespace milvus", "namespace live-prod"],
     ["spread host", small],
     ["mixcoord x2", `roles { ${small} }\n  mixcoord x2`],
   );
-  return { older: forRelease(newer, previousPatch(recent(version))), newer };
+  return {
+    older: forRelease(prod, previousPatch(recent(version))),
+    // `--fix` has added this by the time of the upgrade.
+    newer: prod.replace(/authorization on \{(?!.*management)/, "$& management open;"),
+    // No test starts this. It names the etcd image that the last release installs.
+    withOlderEtcd: replaced(prod, ["etcd(3) {", "etcd(3) { version 3.5.25;"]),
+  };
 }
 
 export function lifePrograms(version, target, folder = "/tmp/etcd") {
