@@ -217,10 +217,14 @@ export class Cluster {
     return lines.filter((line) => pattern.test(line.split(" ")[0])).sort();
   }
 
-  /** Runs `action`. Returns the names of the containers or pods that it has restarted, replaced or stopped. */
+  /** Runs `action`. Returns the names of the containers or pods that it has restarted or replaced. */
   async restartedBy(action) {
     const before = await this.instances();
     await action();
+    // A Deployment's old pod can still be stopping when the new one is ready.
+    await expect
+      .poll(() => this.instances(), { timeout: 90_000, interval: 2000 })
+      .toHaveLength(before.length);
     const after = await this.instances();
     return before.filter((line) => !after.includes(line)).map((line) => line.split(" ")[0]);
   }
