@@ -1,6 +1,5 @@
 /** Makes the one cluster that `apply` works on out of a build, and opens the installer of its target. */
 
-import { HostError } from "../../base/host/host.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
@@ -10,7 +9,7 @@ import { readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Built, Installer } from "../../operate/apply/installer.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import type { Environment } from "../../operate/running/tools.ts";
-import { generated, sideOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
+import { generated, type YamlFolder } from "../../review/changes/files/snapshot.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { realFolder } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
@@ -20,6 +19,8 @@ import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import { type Call, UsageError } from "../command.ts";
 import { type Deployment, readDeployment, withComposeVariables } from "../doctor/deployment.ts";
+import { rejectEngine } from "./options.ts";
+import { requireView } from "./view.ts";
 
 interface Subject {
   readonly built: Built;
@@ -119,11 +120,7 @@ async function readOutput(
   const present = withComposeVariables(folder, host);
   const entry = targetEntries.find(({ name }) => name === target) as TargetEntry;
   const snapshot = generated(resolved, { entry, target: await entry.load() }, "", present);
-  const { value: view, diagnostics } = await sideOf(snapshot);
-  if (view === undefined)
-    throw new HostError(
-      `couldn't read ${main}: ${diagnostics[0]?.message ?? "it doesn't deploy Milvus"}`,
-    );
+  const view = await requireView(snapshot, main);
   if (view.includer === undefined || includedBy) return { snapshot, view, compose };
 
   const both = readEnvFiles(main, view.includer, (path) => contentOf(host, path));
@@ -171,12 +168,12 @@ export async function openInstaller(
 }
 
 async function openOnKubernetes(
-  { host, value }: Call,
+  call: Call,
   built: Built,
   environment: Environment,
 ): Promise<Installer> {
-  if (value("engine") !== undefined)
-    throw new UsageError("--engine only applies to the `compose` target");
+  const { host } = call;
+  rejectEngine(call);
 
   switch (built.view.target) {
     case "helm":

@@ -8,7 +8,7 @@ import type { Container } from "../../operate/doctor/observations.ts";
 import { Failure } from "../../operate/running/tools.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, exitCodes, retyped, UsageError } from "../command.ts";
-import { inspectCluster } from "./open.ts";
+import { inspectCluster } from "./inspect.ts";
 import { repeatSelection } from "./options.ts";
 
 /** Returns the exit code of `milvusc logs`. */
@@ -22,11 +22,11 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
   const status = ["milvusc status", ...repeatSelection(call)].join(" ");
   const advice = `To see the state of the cluster, run \`${status}\`.`;
 
-  return await inspectCluster(call, { machine, user }, async ({ installer }, output) => {
-    const { components, listLogCommands } = await installer.readComponents();
+  return await inspectCluster(call, { machine, user }, async (cluster, output) => {
+    const { components, listLogCommands } = await cluster.readComponents();
     const containers = selectContainers(components, name);
     if (containers.length === 0)
-      throw new Failure(`${name ?? "Milvus"} has no containers in ${installer.subject}`, [advice]);
+      throw new Failure(`${name ?? "Milvus"} has no containers in ${cluster.subject}`, [advice]);
 
     const started = containers.filter(({ startedAt }) => startedAt !== undefined);
     const waiting = containers.filter((container) => !started.includes(container));
@@ -37,7 +37,7 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
     // A command that follows a log never ends, so it cannot wait for its turn.
     const runs: Promise<boolean>[] = [];
     for (const { command, cwd } of listLogCommands(started, options)) {
-      runs.push(installer.tools.passThrough(command, cwd));
+      runs.push(cluster.tools.passThrough(command, cwd));
       if (!options.follows) await runs.at(-1);
     }
     const results = await Promise.all(runs);

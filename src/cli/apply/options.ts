@@ -81,6 +81,12 @@ export function checkOptions(call: Call): number {
   return parseTimeout(call.value("timeout") ?? "20m");
 }
 
+/** Throws a `UsageError` if a command for a cluster on Kubernetes has `--engine`. */
+export function rejectEngine(call: Call): void {
+  if (call.value("engine") !== undefined)
+    throw new UsageError("--engine only applies to the `compose` target");
+}
+
 /** Returns the seconds that a value of `--timeout` stands for. */
 export function parseTimeout(text: string): number {
   const seconds = parseDuration(text);

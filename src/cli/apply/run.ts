@@ -13,10 +13,12 @@ import {
   renderMarkdownReport,
 } from "../../operate/apply/report.ts";
 import { Failure, Interruption } from "../../operate/running/tools.ts";
+import { planFolders } from "../build/folders.ts";
 import { type Call, exitCodeOf, retyped } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
-import { type Computer, interruptedCode, openCluster } from "./open.ts";
+import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
+import { openCluster } from "./open.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, createBuilder, createDoctor, readRequest } from "./request.ts";
 
@@ -61,7 +63,9 @@ async function runSession(
   try {
     // `destroy` installs nothing, and a rollback is meant to change the version that the earlier files have.
     const checksPins = work === applyCluster && !call.has("rollback");
-    const cluster = await openCluster(call, computer, output, checksPins);
+    const environment = readEnvironment(call, computer, output);
+    const planned = await planFolders(call, checksPins);
+    const cluster = planned && (await openCluster(call, planned, environment, output));
     if (cluster === undefined) report.failure = "the cluster file couldn't be built";
     else {
       report.subject = cluster.installer.subject;

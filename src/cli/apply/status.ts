@@ -4,13 +4,13 @@ import type { User } from "../../base/host/user.ts";
 import { renderJsonStatus, renderStatus } from "../../operate/apply/status/render.ts";
 import { readStatus } from "../../operate/apply/status/status.ts";
 import { type Call, exitCodes } from "../command.ts";
-import { inspectCluster } from "./open.ts";
+import { inspectCluster } from "./inspect.ts";
 import { repeatSelection } from "./options.ts";
 
 /** Returns the exit code of `milvusc status`. */
 export function showStatus(call: Call, machine: Machine, user: User): Promise<number> {
-  return inspectCluster(call, { machine, user }, async ({ built, installer }, output) => {
-    const status = await readStatus(built, installer);
+  return inspectCluster(call, { machine, user }, async (cluster, output) => {
+    const status = await readStatus(cluster);
     const isJson = call.value("format") === "json";
     output.print(
       isJson ? renderJsonStatus(status) : renderStatus(status, repeatSelection(call), output.style),

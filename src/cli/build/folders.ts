@@ -3,23 +3,17 @@ import { defineNotices, message, type Notice } from "../../base/diagnostics/noti
 import type { Host } from "../../base/host/host.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
-import { loadPlatform } from "../../operate/platforms/index.ts";
 import { mayNeedPins } from "../../review/changes/migrations/releases.ts";
 import { buildCommand } from "../../review/changes/shell.ts";
 import { isChange } from "../../review/guard/file-states.ts";
 import { attributesFor } from "../../review/guard/line-ends.ts";
-import { missingOutAdvice } from "../../review/guard/out/errors.ts";
-import { folderErrors } from "../../review/guard/out/folders.ts";
 import { checkPasswordFiles, type OutputFolder } from "../../review/guard/passwords.ts";
 import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
-import { compile } from "../../review/programs.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
-import { Sources } from "../../review/repository/files/sources.ts";
-import { type Call, exitCodeOf, exitCodes, isInHook, UsageError } from "../command.ts";
-import { namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
-import { targetList } from "../help.ts";
-import { reportOnce } from "../hooks/errors.ts";
+import { type Call, exitCodeOf, exitCodes, isInHook } from "../command.ts";
+import { report, selectClusters } from "../compiler.ts";
+import { type CompiledBuild, compileBuild, isBuildable } from "./compile.ts";
 import { ignoreDataFolders, ignorePortFile } from "./data-folders.ts";
 import { reportMoved, showDifferences, write } from "./files.ts";
 import { nextSteps } from "./next-steps.ts";
@@ -64,37 +58,18 @@ export async function planFolders(
   call: Call,
   checksPins = true,
 ): Promise<PlannedBuild | undefined> {
-  const { host, operands, has, value } = call;
-  const sources = new Sources(host, value("root"));
-  const programFiles = sources.open(operands);
-  const checked = await compile(programFiles, {
-    ...optionsOf(call, sources),
-    withOuts: !has("out"),
-  });
-  const request: BuildRequest = {
-    host,
-    loadPlatform,
-    operands,
-    sources,
-    programFiles,
-    program: checked.resolved,
-    faulty: checked.faulty,
-    cluster: value("cluster"),
-    targets: namedTargets(call),
-    compare: has("check") || has("stage") ? "never" : "if-changed",
-    out: value("out"),
-    stage: value("stage"),
-    root: value("root"),
-    environment: value("as"),
-    isForced: has("force"),
-    isNewCluster: has("new-cluster"),
-    hasScript: has("script"),
-  };
-  const errors = has("out") ? [] : folderErrors(request);
-  if (errors.length > 0) {
-    printErrors(host, errors);
-    return undefined;
-  }
+  const compiled = await compileBuild(call);
+  return compiled && (await planCompiled(call, compiled, checksPins));
+}
+
+/** Does what `planFolders` does, for cluster files that are already compiled. */
+export async function planCompiled(
+  call: Call,
+  compiled: CompiledBuild,
+  checksPins: boolean,
+): Promise<PlannedBuild | undefined> {
+  const { host } = call;
+  const { request, diagnostics } = compiled;
 
   // The pins come first, because they can also remove errors of the cluster file.
   const needsPins = checksPins && request.compare !== "never";
@@ -103,12 +78,7 @@ export async function planFolders(
     if (pins !== "complete") return pins === "written" ? await planFolders(call) : undefined;
   }
 
-  const diagnostics = [...sources.diagnostics, ...checked.diagnostics];
-  if (hasErrors(diagnostics)) {
-    await (isInHook(host) ? reportOnce : report)(host, diagnostics);
-    return undefined;
-  }
-  if (!has("out")) requireOut(request);
+  if (!(await isBuildable(call, compiled))) return undefined;
 
   const plan = await planBuild(request);
   if (needsPins && plan.folders.some(({ comparison }) => comparison?.recovered.length)) {
@@ -125,7 +95,8 @@ export async function planFolders(
     printErrors(host, []);
     return undefined;
   }
-  const warnings = [...warnOfFileName(call), ...checked.faulty.map(warnOfFaulty), ...plan.warnings];
+  const ofFaulty = (request.faulty ?? []).map(warnOfFaulty);
+  const warnings = [...warnOfFileName(call), ...ofFaulty, ...plan.warnings];
   return { request, plan: { ...plan, warnings }, diagnostics: [...diagnostics, ...ofPasswords] };
 }
 
@@ -158,21 +129,6 @@ function mayFoldersNeedPins(request: BuildRequest): boolean {
     present.files
       .flatMap(({ text }) => readStamp(text) ?? [])
       .some((stamp) => clusters.some((cluster) => mayNeedPins(stamp, cluster))),
-  );
-}
-
-/** A missing `out` is a usage error, like the missing `--target` that it replaces. */
-function requireOut(request: BuildRequest): void {
-  const advice = missingOutAdvice(request);
-  if (advice.length === 0) return;
-  throw new UsageError(
-    "missing `out`, which tells milvusc where to write a cluster's files",
-    [
-      ...advice,
-      "If the cluster already has that block, add `out` to it. Child clusters don't inherit `out`.",
-      "Or build with --target NAME --out DIR. The targets are:",
-      targetList(),
-    ].join("\n"),
   );
 }
 

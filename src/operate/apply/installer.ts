@@ -16,7 +16,6 @@ import type { FieldChange } from "./fields.ts";
 import type { Evidence } from "./record/history.ts";
 import type { Records } from "./record/records.ts";
 import type { SecretStore } from "./secrets/store.ts";
-import type { Running } from "./status/components.ts";
 import type { Step } from "./steps/step.ts";
 
 /** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
@@ -54,8 +53,6 @@ export interface Installer {
    */
   tryOut(): Promise<Findings>;
   progress(): Promise<Progress>;
-  /** Reads the containers for `status` and `logs`, with as few calls as possible. */
-  readComponents(): Promise<Running>;
   /** Drops what `progress` has cached. It is called before each step. */
   forgetProgress?(): void;
   /** Reads what `destroy` would remove. `recorded` also has the data that the cluster has left behind. */

@@ -78,6 +78,14 @@ export class Tools {
     return ended.output;
   }
 
+  /** Returns what `read` does. The command can ask the user, and prints its own errors. */
+  async readInteractively(command: Command, seconds: number): Promise<string> {
+    const signal = this.environment.user.interruption;
+    const ended = await this.#run(command, { seconds, signal, isInteractive: true });
+    if (ended.status !== 0) throw failureOf(command, ended);
+    return ended.output;
+  }
+
   /** Returns the JSON that the command prints. Throws if it does not fit the schema. */
   async readAs<T>(schema: z.ZodMiniType<T>, command: Command, options?: Options): Promise<T> {
     return parseOutput(schema, command, await this.read(command, options));

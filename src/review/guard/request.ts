@@ -61,16 +61,21 @@ export interface FolderBuild extends BuildArguments {
   readonly destination?: Destination;
 }
 
-export const folderBuildsOf = once((request: BuildRequest): readonly FolderBuild[] => {
+export const folderBuildsOf = once((request: BuildRequest): readonly FolderBuild[] =>
+  selectFolders(request).map((build) => ({
+    ...build,
+    present: readFolder(request.host, build.folder, request.root, request.given),
+  })),
+);
+
+/** Returns the folders of a build, without reading them. */
+export function selectFolders(request: BuildRequest): readonly Omit<FolderBuild, "present">[] {
   const { host, operands, program, cluster, targets, out } = request;
-  const read = (folder: string): YamlFolder =>
-    readFolder(host, folder, request.root, request.given);
   const clusters = program.filter(
     (one) => cluster === undefined || one.deployment.name === cluster,
   );
   if (clusters.length === 0) return [];
-  if (out !== undefined)
-    return [{ operands, program, cluster, targets, folder: out, clusters, present: read(out) }];
+  if (out !== undefined) return [{ operands, program, cluster, targets, folder: out, clusters }];
   return destinationsOf(host, clusters)
     .filter(({ target }) => targets.length === 0 || targets.includes(target))
     .map((destination) => {
@@ -82,11 +87,10 @@ export const folderBuildsOf = once((request: BuildRequest): readonly FolderBuild
         targets: [target],
         folder,
         clusters: [resolved],
-        present: read(folder),
         destination,
       };
     });
-});
+}
 
 export function clusterNames(clusters: readonly Resolved[]): readonly string[] {
   return clusters.map(({ deployment }) => deployment.name);

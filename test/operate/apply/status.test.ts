@@ -1,5 +1,8 @@
 /** Whole runs of `status`, `logs` and `stop`. */
 import { describe, expect, test } from "vitest";
+import { showStatus } from "../../../src/cli/apply/status.ts";
+import { parseArguments } from "../../../src/cli/arguments.ts";
+import { status } from "../../../src/cli/commands/status.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 async function install(target, statements = "", options = {}) {
@@ -23,7 +26,7 @@ function addStore(world, store, release, command = []) {
   const spec = { containers: [{ name: store, image: `example/${store}:1`, command }] };
   world.kubernetes.put({
     kind: "StatefulSet",
-    metadata: { name: `shop-${store}`, labels },
+    metadata: { name: ["shop", store, ...command.slice(1)].join("-"), labels },
     spec: { template: { metadata: { labels }, spec } },
   });
   world.pass(1);
@@ -124,15 +127,60 @@ test.each(onKubernetes)("on %s, status needs three calls", async (target) => {
   expect(world.calls).toHaveLength(3);
 });
 
-test("the chart's Pulsar is not missing when its broker runs", async () => {
+test.each(onKubernetes)(
+  "on %s, status asks the cluster file's context and namespace",
+  async (target) => {
+    const world = new World(program(target, "", { block: 'context "east"; namespace search' }));
+    for (const [words, context] of [
+      [[], "east"],
+      [["--context", "west"], "west"],
+    ]) {
+      world.contexts = [];
+      await world.status(words);
+      const namespaces = world.calls.flatMap((call) => /--namespace (\S+)/.exec(call)?.[1] ?? []);
+      expect([...new Set(world.contexts)]).toEqual([context]);
+      expect([...new Set(namespaces)]).toEqual(["search"]);
+    }
+  },
+);
+
+test("with a login helper, the first call has the terminal and ends before the next begins", async () => {
+  const config = {
+    "current-context": "lab",
+    contexts: [{ name: "lab", context: { user: "ada" } }],
+    users: [{ name: "ada", user: { exec: {} } }],
+  };
+  const events = [];
+  const run = async (_, words, { isInteractive }) => {
+    if (words.includes("config")) return { status: 0, output: JSON.stringify(config), errors: "" };
+    events.push(isInteractive ? "login starts" : "call");
+    if (isInteractive) {
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      events.push("login ends");
+    }
+    return { status: 0, output: '{ "items": [] }', errors: "" };
+  };
+
+  const call = parseArguments(status, [], new World(program("k8s")).host);
+  const user = { interruption: new AbortController().signal };
+  expect(await showStatus(call, { run, now: () => 0 }, user)).toBe(0);
+  expect(events.slice(0, 3)).toEqual(["login starts", "login ends", "call"]);
+});
+
+test("the chart's Pulsar needs its broker, its bookies and ZooKeeper", async () => {
   const world = await install("helm", "storage pulsar");
   addStore(world, "minio", "shop");
   expect(await readStatus(world)).toMatchObject({ state: "unhealthy", missing: ["pulsar"] });
 
   addStore(world, "pulsar", "shop", ["bin/pulsar", "broker"]);
-  const { state, components } = await readStatus(world);
-  expect(components.map(({ name }) => name)).toContain("pulsar-broker");
-  expect(state).toBe("running");
+  expect(await readStatus(world)).toMatchObject({
+    state: "unhealthy",
+    missing: ["pulsar-bookie", "pulsar-zookeeper"],
+  });
+
+  for (const part of ["bookie", "zookeeper"])
+    addStore(world, "pulsar", "shop", ["bin/pulsar", part]);
+  expect(await readStatus(world)).toMatchObject({ state: "running", missing: [] });
 });
 
 test("a pod that cannot be scheduled makes the cluster unhealthy", async () => {

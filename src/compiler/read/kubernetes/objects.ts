@@ -144,9 +144,9 @@ export function listRequiredSecrets(
   const present = objects.map((object) =>
     object.kind === "Certificate" ? `Secret ${fieldsOf(object.spec).secretName}` : nameOf(object),
   );
-  return [...new Set([installer, ...objects].flatMap(secretsIn))].filter(
-    (name) => !present.includes(`Secret ${name}`),
-  );
+  const names = new Set<string>();
+  addSecrets(names, [installer, ...objects]);
+  return [...names].filter((name) => !present.includes(`Secret ${name}`));
 }
 
 /** Returns the document without what no container waits for. cert-manager may create the Secret of an Ingress. */
@@ -203,25 +203,25 @@ export function listServiceAddresses(
   ];
 }
 
-/** Secrets that pods refer to. */
-function secretsIn(value: unknown): readonly string[] {
-  if (typeof value !== "object" || value === null) return [];
-  const { secretName, existingSecret, external, secretRef, ...more } = fieldsOf(value);
+/** Adds the Secrets that pods refer to. It visits every value of every manifest, so it allocates little. */
+function addSecrets(names: Set<string>, value: unknown): void {
+  if (typeof value !== "object" || value === null) return;
+  const add = (name: unknown): unknown => name && names.add(String(name));
+  const fields = fieldsOf(value);
+  const { external, secretRef, secretKeyRef, secret, nodePublishSecretRef } = fields;
+
+  add(fields.secretName);
+  add(fields.existingSecret);
+  // The operator creates the Secret of a store that it deploys.
+  if (external === true && typeof secretRef === "string") add(secretRef);
   // `secret` is a source of a projected volume, and `secretRef` with a name one of `envFrom`.
-  const references = [more.secretKeyRef, more.secret, secretRef, more.nodePublishSecretRef];
-  const own = [
-    secretName,
-    existingSecret,
-    // The operator creates the Secret of a store that it deploys.
-    external === true && typeof secretRef === "string" && secretRef,
-    ...[...references, ...listOf(more.imagePullSecrets)].map((one) => fieldsOf(one).name),
-    // The charts list the names themselves.
-    ...listOf(more.pullSecrets).map((one) => fieldsOf(one).name ?? one),
-  ];
-  return [
-    ...own.flatMap((name) => (name ? [String(name)] : [])),
-    ...Object.values(value).flatMap(secretsIn),
-  ];
+  for (const one of [secretKeyRef, secret, secretRef, nodePublishSecretRef])
+    if (one) add(fieldsOf(one).name);
+  for (const one of listOf(fields.imagePullSecrets)) add(fieldsOf(one).name);
+  // The charts list the names themselves.
+  for (const one of listOf(fields.pullSecrets)) add(fieldsOf(one).name ?? one);
+
+  for (const part of Object.values(value)) addSecrets(names, part);
 }
 
 /** SOPS encrypts the same value differently each time, so only the keys of such an object tell anything. */

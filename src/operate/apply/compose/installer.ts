@@ -21,7 +21,7 @@ import { ProjectRecords } from "../record/docker.ts";
 import { EnvFile } from "../secrets/env-file.ts";
 import { refuseUnproven } from "../secrets/recovery.ts";
 import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
-import type { Running } from "../status/components.ts";
+import type { Inspected } from "../status/components.ts";
 import { readProjectComponents } from "../status/compose.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
@@ -162,8 +162,10 @@ export class Compose implements Installer {
     return this.#watch.assess(containers, engine.tools.environment.machine.now());
   }
 
-  readComponents(): Promise<Running> {
-    return readProjectComponents(this.#project);
+  inspect(): Inspected {
+    const { subject, tools, records } = this;
+    const readComponents = () => readProjectComponents(this.#project);
+    return { view: this.#project.built.view, subject, tools, records, readComponents };
   }
 
   readDestruction(recorded: OwnData = {}): Promise<Destruction> {

@@ -26,8 +26,6 @@ import { checkSharedData } from "../kubernetes/shared-data.ts";
 import { withPasswords } from "../passwords.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { NamespaceSecrets } from "../secrets/namespace.ts";
-import type { Running } from "../status/components.ts";
-import { readNamespaceComponents } from "../status/kubernetes.ts";
 import { refuseMissingChart } from "./chart.ts";
 import { readReleaseDestruction } from "./destruction.ts";
 import { lookAtRelease, refuseParent, refuseRelease } from "./installed.ts";
@@ -78,10 +76,6 @@ class Helm implements Installer {
     this.#awaited ??= await readManifest(this.#namespace);
     const running = await readRunning(this.#namespace);
     return progressOf(this.#namespace, this.#awaited, running, this.#plan?.areStoresEmpty);
-  }
-
-  readComponents(): Promise<Running> {
-    return readNamespaceComponents(this.#namespace, this.#built.view);
   }
 
   async read(): Promise<Installed> {

@@ -10,7 +10,6 @@ import { type Built, type Installed, type Installer, nothingInstalled } from "..
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
 import { NamespaceSecrets } from "../secrets/namespace.ts";
-import { readNamespaceComponents } from "../status/kubernetes.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
@@ -53,7 +52,6 @@ export async function openManifests(
         : await readManifests(built, namespace, wanted, overlays[0], preflight),
     check: preflight.check,
     tryOut: preflight.tryOut,
-    readComponents: () => readNamespaceComponents(namespace, built.view),
     readDestruction: (recorded = {}) => readManifestDestruction(built.view, namespace, recorded),
     progress: async () => progressOf(namespace, wanted, await readRunning(namespace)),
   };

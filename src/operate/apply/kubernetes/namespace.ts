@@ -9,7 +9,7 @@ import { containersOf, instanceNameOf, instanceOf } from "../../doctor/collect/p
 import { identityOf, type Member } from "../../doctor/system.ts";
 import type { Pod } from "../../running/kubernetes/kinds.ts";
 import { readOwnLabels } from "../../running/kubernetes/labels.ts";
-import { hasLoginHelper, kubeconfig, logIn } from "../../running/kubernetes/login.ts";
+import { logIn, readKubeContext } from "../../running/kubernetes/login.ts";
 import { type KubeObject, kubeObject } from "../../running/kubernetes/objects.ts";
 import {
   parseObjects,
@@ -159,12 +159,8 @@ export function nameChartObjects(
 }
 
 export async function openNamespace(view: View, environment: Environment): Promise<Namespace> {
-  const named = environment.context === undefined ? [] : [`--context=${environment.context}`];
-  const command = ["kubectl", ...named, "config", "view", "--output=json"];
-  const config = await new Tools(environment).readAs(kubeconfig, command);
-  const context = environment.context ?? (config["current-context"] || undefined);
-
-  if (context !== undefined && hasLoginHelper(config, context)) {
+  const { context, needsLogin } = await readKubeContext(environment);
+  if (context !== undefined && needsLogin) {
     const { status } = await logIn(environment.machine, context, environment.user.interruption);
     if (status !== 0) throw new Failure(`kubectl couldn't log in to context "${context}"`);
   }

@@ -9,7 +9,6 @@ import { withPasswords } from "../passwords.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
 import { NamespaceSecrets } from "../secrets/namespace.ts";
-import { readNamespaceComponents } from "../status/kubernetes.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
@@ -56,7 +55,6 @@ export async function openOperator(
         : await readOperator(built, namespace, preflight),
     check: preflight.check,
     tryOut: preflight.tryOut,
-    readComponents: () => readNamespaceComponents(namespace, built.view),
     readDestruction: (recorded = {}) =>
       readOperatorDestruction(built, namespace, resource, recorded),
     progress: () => progressOfResource(namespace, resource),

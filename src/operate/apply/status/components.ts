@@ -2,9 +2,19 @@
 
 import { compareText, groupBy } from "../../../base/text/lists.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
+import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Container } from "../../doctor/observations.ts";
 import { conditionOf, identityOf, isStore, type Member } from "../../doctor/system.ts";
 import type { Command } from "../../running/tools.ts";
+import type { Installer } from "../installer.ts";
+
+/** A cluster that is open for reading. */
+export interface Inspected extends Pick<Installer, "subject" | "tools" | "records"> {
+  /** What the cluster file deploys. */
+  readonly view: ClusterView;
+  /** Reads the containers, with as few calls as possible. */
+  readComponents(): Promise<Running>;
+}
 
 /** The containers of a cluster, and how to reach them. */
 export interface Running {

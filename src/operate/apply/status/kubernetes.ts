@@ -1,16 +1,19 @@
 /** Reads the pods of a cluster for `status` and `logs`. It needs no more than the `view` role of the namespace. */
 
 import type { View } from "../../../compiler/read/view.ts";
+import type { ClusterView } from "../../../review/changes/pair.ts";
 import { containersOf, ownerOf } from "../../doctor/collect/pods.ts";
 import { routesOf, writtenFirst } from "../../doctor/collect/services.ts";
 import type { Container } from "../../doctor/observations.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { type Workload as Controller, kinds, type Pod } from "../../running/kubernetes/kinds.ts";
-import { isWorkload } from "../../running/kubernetes/objects.ts";
-import { parseObjects } from "../../running/kubernetes/reader.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
+import { isWorkload, type KubeObject } from "../../running/kubernetes/objects.ts";
+import type { Environment } from "../../running/tools.ts";
+import { Namespace } from "../kubernetes/namespace.ts";
 import { managerLabel } from "../kubernetes/pruning/ownership.ts";
+import { NamespaceRecords } from "../record/kubernetes.ts";
 import {
+  type Inspected,
   type LogCommand,
   type LogOptions,
   listComponents,
@@ -18,15 +21,21 @@ import {
   type Workload,
 } from "./components.ts";
 
-/** Returns the cluster's workloads with their pods, after a single call of kubectl. */
-export async function readNamespaceComponents(namespace: Namespace, view: View): Promise<Running> {
-  // `namespace.list` would also fetch the managed fields, which double the size of the answer.
-  const command = namespace.kubectl(
-    "get",
-    "deployments,statefulsets,pods,services",
-    "--output=json",
-  );
-  const objects = parseObjects(command, await namespace.tools.read(command));
+/** Opens a cluster of any Kubernetes target for reading. `listing` is what `listNamespace` will return. */
+export function inspectNamespace(
+  view: ClusterView,
+  environment: Environment,
+  context: string | undefined,
+  listing: Promise<readonly KubeObject[]>,
+): Inspected {
+  const namespace = new Namespace(view, environment, context);
+  const { subject, tools } = namespace;
+  const readComponents = async () => findComponents(await listing, namespace, view);
+  return { view, subject, tools, records: new NamespaceRecords(namespace), readComponents };
+}
+
+/** Returns the cluster's workloads with their pods. */
+function findComponents(objects: readonly KubeObject[], namespace: Namespace, view: View): Running {
   const ofKind = (name: string) => objects.filter(({ kind }) => kind === name);
   const allPods = ofKind("Pod")
     .map((object) => kinds.pod.parse(object))

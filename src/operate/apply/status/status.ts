@@ -1,11 +1,10 @@
 /** Decides the state that `milvusc status` reports. It asks only Docker or Kubernetes, and never Milvus itself. */
 
 import { isStore } from "../../doctor/system.ts";
-import type { Built, Installer } from "../installer.ts";
 import type { DataRecord, Revision } from "../record/format.ts";
 import { findValidRecord, listDisks } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
-import type { Component } from "./components.ts";
+import type { Component, Inspected } from "./components.ts";
 
 export type State = "running" | "starting" | "unhealthy" | "stopped" | "not-installed";
 
@@ -24,27 +23,24 @@ export interface Status {
 }
 
 /** Returns the state of the cluster, and changes nothing. */
-export async function readStatus(built: Built, installer: Installer): Promise<Status> {
-  const [running, saved] = await Promise.all([
-    installer.readComponents(),
-    installer.records.read(),
-  ]);
+export async function readStatus(cluster: Inspected): Promise<Status> {
+  const [running, saved] = await Promise.all([cluster.readComponents(), cluster.records.read()]);
   const components = running.components.filter(
     ({ role, state }) => role !== "task" || state === "failing" || state === "stopped",
   );
 
   const essential = components.filter((part) => part.role === "milvus" || isStore(part));
   const isDown = essential.every(({ state }) => state === "stopped");
-  const missing = isDown ? [] : listMissing(built, saved, components);
+  const missing = isDown ? [] : listMissing(cluster, saved, components);
   const state = isDown
-    ? await chooseIdleState(built, installer, essential)
+    ? await chooseIdleState(cluster, essential)
     : chooseActiveState(components, missing);
 
   const applied = state === "not-installed" ? undefined : saved?.applied;
   return {
-    cluster: built.snapshot.cluster,
-    target: built.snapshot.target,
-    subject: installer.subject,
+    cluster: cluster.view.cluster,
+    target: cluster.view.target,
+    subject: cluster.subject,
     state,
     components,
     missing,
@@ -66,8 +62,7 @@ function chooseActiveState(components: readonly Component[], missing: readonly s
 
 /** `docker compose down` and `helm uninstall` leave no saved state, so the disks count too. */
 async function chooseIdleState(
-  { view }: Built,
-  { records }: Installer,
+  { view, records }: Inspected,
   stopped: readonly Component[],
 ): Promise<State> {
   if (stopped.some(({ role }) => role === "milvus")) return "stopped";
@@ -81,7 +76,7 @@ async function chooseIdleState(
 
 /** A component that only the cluster file has is a change that was not applied yet, and no problem. */
 function listMissing(
-  { view }: Built,
+  { view }: Inspected,
   saved: DataRecord | undefined,
   present: readonly Component[],
 ): readonly string[] {
@@ -89,14 +84,15 @@ function listMissing(
   const wasApplied = (name: string): boolean =>
     saved?.cluster.workloads.some((workload) => workload.name === name) ?? true;
 
+  const has = (name: string): boolean => present.some((component) => component.name === name);
   const names = view.workloads
     .filter(({ name, count, isTask }) => count > 0 && !isTask && wasApplied(name))
     .filter(({ name, product }) => product === "milvus" || holders.includes(name))
-    .map(({ component }) => component);
-  return [...new Set(names)].filter((name) => !present.some((part) => provides(part, name)));
+    .flatMap(({ component }) =>
+      component === "pulsar" && partsOfPulsar.some(has) ? partsOfPulsar : component,
+    );
+  return [...new Set(names)].filter((name) => !has(name));
 }
 
-/** Helm values describe Pulsar as one workload, which the chart installs as brokers, bookies and others. */
-function provides(component: Component, name: string): boolean {
-  return component.name === name || (isStore(component) && component.name.startsWith(`${name}-`));
-}
+/** Helm values describe Pulsar as one workload, which the chart installs as several. It can't work without these. */
+const partsOfPulsar = ["pulsar-bookie", "pulsar-broker", "pulsar-zookeeper"];

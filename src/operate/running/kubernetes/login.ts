@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import type { Ended, Machine } from "../../../base/host/machine.ts";
 import { usualBytes } from "../output.ts";
+import { type Environment, Tools } from "../tools.ts";
 
 const text = z.optional(z.string());
 
@@ -21,7 +22,7 @@ export const kubeconfig = z.object({
 });
 
 /** As long as a device code is usually valid. */
-const loginSeconds = 900;
+export const loginSeconds = 900;
 
 /** A request that needs no right. Its usual time limit would pass while the user logs in. */
 export const loginWords = ["version", `--request-timeout=${loginSeconds}s`] as const;
@@ -39,4 +40,15 @@ export function hasLoginHelper(
 export function logIn(machine: Machine, context: string, signal?: AbortSignal): Promise<Ended> {
   const limits = { seconds: loginSeconds, bytes: usualBytes, isInteractive: true, signal };
   return machine.run("kubectl", [`--context=${context}`, ...loginWords], limits);
+}
+
+/** Returns the context that was asked for, or else kubectl's current one. It contacts no cluster. */
+export async function readKubeContext(
+  environment: Environment,
+): Promise<{ readonly context: string | undefined; readonly needsLogin: boolean }> {
+  const named = environment.context === undefined ? [] : [`--context=${environment.context}`];
+  const command = ["kubectl", ...named, "config", "view", "--output=json"];
+  const config = await new Tools(environment).readAs(kubeconfig, command);
+  const context = environment.context ?? (config["current-context"] || undefined);
+  return { context, needsLogin: hasLoginHelper(config, context) };
 }

@@ -1,0 +1,112 @@
+/** Opens the cluster that `status` and `logs` read. They select it as `apply` does, but need no plan. */
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { isKubernetes } from "../../compiler/model/queries.ts";
+import { contextOf, namespaceOf } from "../../compiler/model/target-settings.ts";
+import type { Compose } from "../../operate/apply/compose/installer.ts";
+import type { Inspected } from "../../operate/apply/status/components.ts";
+import { listNamespace } from "../../operate/apply/status/listing.ts";
+import { readKubeContext } from "../../operate/running/kubernetes/login.ts";
+import { type Environment, Failure, Interruption } from "../../operate/running/tools.ts";
+import { generated } from "../../review/changes/files/snapshot.ts";
+import type { ClusterView } from "../../review/changes/pair.ts";
+import type { TargetEntry } from "../../review/changes/platform.ts";
+import { type BuildRequest, selectFolders } from "../../review/guard/request.ts";
+import { readFolder } from "../../review/repository/files/folders.ts";
+import { type CompiledBuild, compileBuild, isBuildable } from "../build/compile.ts";
+import { type Call, exitCodes, retyped } from "../command.ts";
+import { withPrograms } from "../selection.ts";
+import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
+import { rejectEngine } from "./options.ts";
+import { Output } from "./output.ts";
+import { requireView } from "./view.ts";
+
+/** Returns the exit code of `work`, which only reads the cluster. */
+export async function inspectCluster(
+  typed: Call,
+  computer: Computer,
+  work: (cluster: Inspected, output: Output) => Promise<number>,
+): Promise<number> {
+  // As in `build --check`, nothing is written, and the cluster file is not compared with earlier output.
+  const call = retyped(await withPrograms(typed, { isLive: true }), { options: { check: "" } });
+  const output = new Output(call.host, []);
+
+  try {
+    const environment = readEnvironment(call, computer, output);
+    const compiled = await compileBuild(call);
+    if (compiled === undefined || !(await isBuildable(call, compiled))) return exitCodes.errors;
+
+    const [only, another] = listChoices(compiled.request);
+    const cluster =
+      only !== undefined && another === undefined && isKubernetes(only.entry.name)
+        ? await openInNamespace(call, only, environment, output)
+        : await openProject(call, compiled, environment, output);
+    return cluster === undefined ? exitCodes.errors : await work(cluster, output);
+  } catch (error) {
+    if (error instanceof Interruption || computer.user.interruption.aborted) return interruptedCode;
+    if (!(error instanceof Failure)) throw error;
+
+    output.failure(error);
+    return exitCodes.errors;
+  }
+}
+
+/** A cluster, one of its targets, and its output folder. */
+interface Choice {
+  readonly resolved: Resolved;
+  readonly entry: TargetEntry;
+  readonly folder: string;
+}
+
+function listChoices(request: BuildRequest): readonly Choice[] {
+  return selectFolders(request).flatMap(({ clusters, targets, folder }) =>
+    clusters.flatMap((resolved) => targets.map((entry) => ({ resolved, entry, folder }))),
+  );
+}
+
+/** On Kubernetes, the cluster file alone says where the cluster is, so the rest is worked out while kubectl runs. */
+async function openInNamespace(
+  call: Call,
+  choice: Choice,
+  settings: Environment,
+  output: Output,
+): Promise<Inspected> {
+  const { deployment, origins } = choice.resolved;
+  rejectEngine(call);
+  output.hideSecretsOf([origins.placeOf([]).source]);
+
+  const named = settings.context ?? contextOf(deployment, choice.entry.name);
+  const environment = { ...settings, context: named };
+  const listing = listNamespace(environment, namespaceOf(deployment, choice.entry.name));
+  // Whoever reads the components gets the failure.
+  listing.catch(() => undefined);
+
+  const [{ context, needsLogin }, view, { inspectNamespace }] = await Promise.all([
+    readKubeContext(environment),
+    readView(call, choice),
+    import("../../operate/apply/status/kubernetes.ts"),
+  ]);
+  // A second call would start a second login.
+  if (needsLogin) await listing;
+  return inspectNamespace(view, environment, context, listing);
+}
+
+async function readView(call: Call, { resolved, entry, folder }: Choice): Promise<ClusterView> {
+  const target = await entry.load();
+  const present = readFolder(call.host, folder, call.value("root"));
+  const snapshot = generated(resolved, { entry, target }, "", present);
+  return await requireView(snapshot, `the output for cluster "${resolved.deployment.name}"`);
+}
+
+/** A Compose project also depends on the files around it. Throws unless exactly one cluster is selected. */
+async function openProject(
+  call: Call,
+  compiled: CompiledBuild,
+  environment: Environment,
+  output: Output,
+): Promise<Inspected | undefined> {
+  const { planCompiled } = await import("../build/folders.ts");
+  const { openCluster } = await import("./open.ts");
+  const planned = await planCompiled(call, compiled, false);
+  const cluster = planned && (await openCluster(call, planned, environment, output));
+  return cluster && (cluster.installer as Compose).inspect();
+}
