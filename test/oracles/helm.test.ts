@@ -123,7 +123,7 @@ function wrongImages(one: Resolved, objects: readonly Tree[]): readonly string[]
 /** Whether a warning says that this variable is dropped. */
 function isReported(where: string, one: Resolved): boolean {
   const [component, part, name = ""] = where.split("/");
-  const words = [`variable ${name} of`, `TLS settings to ${component}`];
+  const words = [`variable ${name} for`, `TLS settings to ${component}`];
   return (
     part === "settings" &&
     helm.supports(one).some(({ message }) => words.some((word) => message.includes(word)))

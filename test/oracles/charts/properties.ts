@@ -198,7 +198,7 @@ function* variables({ workloads, all, isWarned }: World) {
   for (const { name, pod, owner } of workloads.filter((one) => one.name.endsWith(one.owner.role))) {
     const env: Tree[] = pod.containers[0].env ?? [];
     const data = all("ConfigMap").find((one) => one.metadata.name === name)?.data;
-    if (new Set(env.map((one) => one.name)).size < env.length && !isWarned("repeats", owner.name))
+    if (new Set(env.map((one) => one.name)).size < env.length && !isWarned("twice", owner.name))
       yield `${name} repeats a variable`;
     for (const { name: key, value } of owner.variables)
       if (

@@ -17,7 +17,7 @@ const accepted = [
   // `log-files { claim shared }` names a PVC that exists.
   /^undefined-reference: .* PersistentVolumeClaim "shared"/,
   // Kafka's ZooKeeper has the chart's size. A limit would restart it.
-  /^missing-memory-limit: "StatefulSet \S+-zookeeper" /,
+  /^missing-memory-limit: StatefulSet \S+-zookeeper /,
 ];
 
 withOracle("helm", findHelms, ([tool]) => {

@@ -152,7 +152,7 @@ withOracle("helm", find, ({ helm, server }) => {
       echo bin >.helmignore`,
       ".",
     );
-    await expect(commands("values.yaml")).rejects.toThrow("below `milvus.milvus`");
+    await expect(commands("values.yaml")).rejects.toThrow("under `milvus.milvus`");
   });
 
   test("a claim of the parent that would be deleted is a difference", slow, async () => {

@@ -77,6 +77,10 @@ export const known: readonly Known[] = [
     reason: "the chart calls them MINIO_ACCESS_KEY and MINIO_SECRET_KEY",
   },
   {
+    where: /^minio\/settings\/HEAL_SERVICE$/,
+    reason: "it only affects the script's readiness file, which the chart's TCP probe doesn't read",
+  },
+  {
     where:
       /^pulsar(?:-\w+)?\/settings\/(?:advertisedAddress|metadataStoreUrl|configurationMetadataStoreUrl|zookeeperServers|configurationStoreServers|zkServers|clusterName|ZOOKEEPER_SERVERS|PULSAR_PREFIX_\w+|dbStorage_\w+)$/,
     reason: "the chart tells Pulsar's processes of each other in its own words",
