@@ -95,6 +95,23 @@ describe.each(targets)("a cluster that everybody reaches, on %s", (target) => {
     expect(await refusalsOf(world)).toEqual([]);
   });
 
+  test("is closed without a stop if only the earlier files show that the user had opened it", async () => {
+    const world = await install(open);
+    forgetRelease(world);
+    world.edit(closed);
+    expect(await refusalsOf(world)).toEqual([]);
+  });
+
+  test("stays open if the earlier files are closed, because they may never have been applied", async () => {
+    const world = await install(open);
+    forgetRelease(world);
+    world.clone(closed);
+    expect((await milvuscOn(world.host, ["build"])).exit).toBe(0);
+
+    world.edit(program(target, "config { log.level warn }"));
+    expect(await refusalsOf(world)).toEqual(["changed-meaning"]);
+  });
+
   test("is not opened by --fix if it was closed", async () => {
     const world = await install(program(target, "expose client 127.0.0.1:19530"));
     forgetRelease(world);

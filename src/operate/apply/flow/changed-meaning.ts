@@ -1,16 +1,23 @@
-/** Stops `apply` if a new default would change the installed cluster. This needs none of the earlier files. */
+/** Stops `apply` if a new default would change the installed cluster. This also works without the earlier files. */
 
+import type { View } from "../../../compiler/read/view.ts";
+import { printPath } from "../../../compiler/syntax/edit.ts";
+import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import {
   changedMeaningError,
   pinsFor,
 } from "../../../review/changes/migrations/changed-meanings.ts";
 import type { EarlierCluster } from "../../../review/changes/migrations/pin.ts";
-import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
+import {
+  hasOlderDefaults,
+  lastChangeOfMeaning,
+} from "../../../review/changes/migrations/releases.ts";
 import { refusalCodeOf } from "../codes/index.ts";
 import type { Installed } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import { toView } from "../record/summary.ts";
 import { planWithSecrets } from "../secrets/plan.ts";
+import { findEarlierOutput } from "./guard.ts";
 import { readInstalled } from "./record.ts";
 import type { Session } from "./session.ts";
 
@@ -38,11 +45,12 @@ export async function readEarlierCluster(session: Session): Promise<EarlierClust
 }
 
 async function describeCluster(
-  { built, planned, request }: Session,
+  session: Session,
   { history, installedView }: Plan,
 ): Promise<EarlierCluster | undefined> {
   if (history?.source !== "workloads" && history?.source !== "record") return undefined;
 
+  const { built, planned, request } = session;
   const { last, wanted, record, source } = history;
   const running = source === "workloads" ? installedView : undefined;
 
@@ -54,7 +62,7 @@ async function describeCluster(
 
   // A rollback is meant to change the version.
   const keepsVersion = last.milvus === wanted.milvus || request.procedure === "--rollback";
-  return {
+  const cluster = {
     old: running ?? toView(last, built.view),
     release: record?.release ?? assumedRelease,
     milvusVersion: keepsVersion ? undefined : last.milvus,
@@ -62,4 +70,25 @@ async function describeCluster(
     target: await built.snapshot.entry.load(),
     written: built.resolved,
   };
+
+  const isEdit = record?.release === undefined && (await isEditOfCurrentFiles(session, cluster));
+  return isEdit ? { ...cluster, release: lastChangeOfMeaning } : cluster;
+}
+
+/**
+ * Returns whether the earlier files have today's defaults, and still have all of the cluster's old behaviour. Then the
+ * user has asked for that behaviour, and has now removed the statement. Plain commands save no state that shows this.
+ */
+async function isEditOfCurrentFiles(session: Session, cluster: EarlierCluster): Promise<boolean> {
+  const files = findEarlierOutput(session);
+  if (files?.stamp === undefined || hasOlderDefaults(files.stamp)) return false;
+  const generated = (await sideOf(files)).value;
+  if (generated === undefined) return false;
+
+  const listPins = (old: View): readonly string[] =>
+    pinsFor({ ...cluster, old, milvusVersion: undefined }, cluster.written).map(({ path }) =>
+      printPath(path),
+    );
+  const removed = listPins(generated);
+  return listPins(cluster.old).every((statement) => removed.includes(statement));
 }

@@ -11,7 +11,7 @@ import {
 } from "../../../base/diagnostics/notice.ts";
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
-import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { type Snapshot, sideOf } from "../../../review/changes/files/snapshot.ts";
 import { warnOfOtherRelease } from "../../../review/changes/other-release.ts";
 import { isSameResolved } from "../../../review/changes/stores.ts";
 import { concernsData } from "../../../review/guard/data-warnings.ts";
@@ -43,12 +43,17 @@ export async function planWithoutEarlierOutput({ planned }: Session): Promise<Bu
   return plan.isRefused ? await planBuild({ ...request, asksCluster: true }) : plan;
 }
 
+/** Returns the previously generated files, unless they equal the new ones. */
+export function findEarlierOutput(session: Session): Snapshot | undefined {
+  return listDifferences(session).find((difference) => difference.before?.stamp)?.before;
+}
+
 /** Returns what the earlier output deploys, if its disks are among those that `survey` can see. */
 export async function summarizeEarlierOutput(
   session: Session,
   survey: Survey,
 ): Promise<Summary | undefined> {
-  const before = listDifferences(session).find((difference) => difference.before?.stamp)?.before;
+  const before = findEarlierOutput(session);
   const view = before && (await sideOf(before)).value;
   const { view: now } = session.built;
   const isVisible =
