@@ -1,7 +1,6 @@
 /** Stops `apply` if a new default would change the installed cluster. This also works without the earlier files. */
 
 import type { View } from "../../../compiler/read/view.ts";
-import { printPath } from "../../../compiler/syntax/edit.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import {
   changedMeaningError,
@@ -87,7 +86,7 @@ async function isEditOfCurrentFiles(session: Session, cluster: EarlierCluster): 
 
   const listPins = (old: View): readonly string[] =>
     pinsFor({ ...cluster, old, milvusVersion: undefined }, cluster.written).map(({ path }) =>
-      printPath(path),
+      path.flat().join(" "),
     );
   const removed = listPins(generated);
   return listPins(cluster.old).every((statement) => removed.includes(statement));
