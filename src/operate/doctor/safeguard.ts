@@ -68,6 +68,13 @@ function unkeptOf({ running, file, members }: System): readonly Unkept[] {
   return [...inPods, ...uniqueBy(inContainers, ({ member, path }) => `${member.name} ${path}`)];
 }
 
+/** Whether the container has data of a store on a tmpfs that is mounted at `mountPath`. */
+export function hasDataInMemory(system: System, member: Member, mountPath: string): boolean {
+  return unkeptOf(system).some(
+    (one) => one.member === member && one.isInMemory && isWithin(one.path, mountPath),
+  );
+}
+
 /** Whether `up`, now or after an edit, could leave data behind or delete it with its container. */
 export function isUpRisky(system: System): boolean {
   return unkeptOf(system).length > 0 || hasDrifted(system);

@@ -10,6 +10,7 @@ import type { Space } from "../../observations.ts";
 import { exec, isKubernetes, onEach, type RemedyStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";
+import { hasDataInMemory } from "../../safeguard.ts";
 import { type Member, quoteName, type System } from "../../system.ts";
 import { holdsMessages, isLowOnSpace, mebibyte } from "./queries.ts";
 
@@ -17,6 +18,8 @@ interface Disk {
   readonly name: string;
   readonly space: Space;
   readonly member?: Member;
+  /** Where the disk is mounted in `member`. */
+  readonly path?: string;
   readonly at?: Span | undefined;
 }
 
@@ -26,7 +29,7 @@ function disksOf({ members, machine, file, files }: System): readonly Disk[] {
       const at =
         member.workload?.mounts.find((one) => one.path === path)?.at ?? serviceSpanOf(member);
       return space
-        ? { name: `the disk mounted at ${path} in ${quoteName(member)}`, space, member, at }
+        ? { name: `the disk mounted at ${path} in ${quoteName(member)}`, space, member, path, at }
         : [];
     }),
   );
@@ -139,6 +142,7 @@ export const fullDisk = defineSystemRule({
           found.some(({ member }) => member === queue) ||
           disks.some((candidate) => candidate.member === queue && isFull(candidate)),
       );
+    const isInMemory = disk?.member && disk.path && hasDataInMemory(system, disk.member, disk.path);
     report(isNow ? state : "low", {
       at: disk?.at,
       seen: [
@@ -154,6 +158,7 @@ export const fullDisk = defineSystemRule({
         ? [toolStep(system, "get pvc")]
         : [toolStep(system, "system df")],
       ...(queues.length > 0 && adviseOnQueue(system, queues)),
+      ...(isInMemory && adviceOnTmpfs),
       params: { disk: disk?.name ?? name },
     });
   },
@@ -163,6 +168,15 @@ interface Advice {
   readonly help: string;
   readonly commands: readonly RemedyStep[];
 }
+
+const adviceOnTmpfs: Advice = {
+  help:
+    "This disk is a tmpfs, so its data is only in memory. Don't enlarge it yet, because that recreates the " +
+    "container, which empties the tmpfs. So does a restart. First, stop the applications that write to Milvus, and " +
+    "export the collections that you need (see `milvusc explain backups`). Then enlarge the tmpfs, or replace it " +
+    "with a volume on disk.",
+  commands: [],
+};
 
 function adviseOnQueue(system: System, queues: readonly Member[]): Advice {
   const deletions = queues.flatMap((queue) => deleteReserve(system, queue));
