@@ -38,7 +38,7 @@ export type IrPath =
   | readonly [section: "externals", name: string, setting?: string]
   | readonly [section: "allowances", code: string, component: string, value?: "code" | "finding"]
   | readonly [section: "startDependencies", component: string, awaited?: string]
-  | readonly [section: "authorization", value: "root" | "management"]
+  | readonly [section: "authorization", value: "root" | "management" | "open-management"]
   | readonly [section: "monitoring", value: keyof Monitoring]
   | readonly [
       section:

@@ -94,6 +94,7 @@ function keysOfManagement(context: DeployContext, inConfig: readonly WrittenKey[
     return [];
   }
   record.written(["authorization", "management"], setting?.words);
+  if (!isClosed) record.written(["authorization", "open-management"], setting?.words);
 
   const guard = managementSwitchOf(milvusVersion);
   if (guard === undefined) {
