@@ -44,6 +44,17 @@ test.each([
   expect(output).not.toMatch(/walnut|hazel/);
 });
 
+test.each([
+  ["data", ""],
+  ["outage", "driver_opts: { type: none, o: bind, device: /srv/objects },"],
+])("a changed volume label has the rank %s with the options `%s`", async (rank, options) => {
+  const text = yamlOf({ minio: "volumes: [objects:/data]" }).replaceAll("[./", "[/");
+  const sides = ["daily", "weekly"].map((value) => ({
+    "compose.yaml": `name: shop\n${text}volumes: { objects: { ${options} labels: { backup: ${value} } } }`,
+  }));
+  expect((await diffOfSides(sides)).codes).toEqual([`${rank} redeclared-volume`]);
+});
+
 test("the labels of a volume are the same as a list and as a map", async () => {
   const text = yamlOf({ minio: "volumes: [objects:/data]" }).replaceAll("[./", "[/");
   const sides = ["[backup=daily]", "{ backup: daily }"].map((labels) => ({

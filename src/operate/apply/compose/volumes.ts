@@ -100,7 +100,7 @@ export function describeRedeclared(wanted: View, { volumes }: Inventory): readon
     .map(
       ({ Name }) =>
         `Volume "${Name}" will keep its old labels and options, because Docker can't change an ` +
-        'existing volume.\nIf Compose asks "Recreate (data will be lost)?", answer no. See ' +
-        "`milvusc explain redeclared-volume`.",
+        'existing volume.\nIf Compose asks "Recreate (data will be lost)?", answer no, and don\'t use ' +
+        "`docker compose up --yes`. See `milvusc explain redeclared-volume`.",
     );
 }

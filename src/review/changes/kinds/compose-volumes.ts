@@ -1,5 +1,5 @@
-/** Changes of the top-level `volumes` of a Compose file that leave the data where it is. */
-import { listed } from "../../../base/text/lists.ts";
+/** Changes of the top-level `volumes` of a Compose file that keep the name and the device of a volume. */
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -22,15 +22,30 @@ export function declarationsOf({ others }: View): ReadonlyMap<string, Declaratio
   );
 }
 
+const composeAsks =
+  'Docker can\'t modify an existing volume, so newer versions of Compose ask "Recreate (data will be lost)?" ' +
+  "at every `up`.";
+
+const otherwise = "If you answer no, or `up` gets no input, the volume stays as it is.";
+
+/** A folder of the host or an NFS export outlives the volume that refers to it. */
+const onDevice = {
+  rank: "outage",
+  why:
+    `${composeAsks} If you answer yes or use \`up --yes\`, Compose recreates the volume and its containers. ` +
+    `Your data is safe, because it's stored outside the volume. ${otherwise}`,
+  help: "To apply the change, run `docker compose up -d` at a quiet time, and answer yes for this volume only.",
+} as const;
+
 /** Returns the volumes of stores that keep their name and device, and get other options or labels. */
 export function findRedeclared({ before, after, kept }: Comparison): readonly FoundChange[] {
-  const names = kept.flatMap((store) =>
+  const disks = kept.flatMap((store) =>
     store.before.disks
       .filter((disk) => disk.backing !== undefined && !unusedDisks(store).includes(disk))
-      .map(({ source }) => currentText(source)),
+      .map((disk) => ({ ...disk, name: currentText(disk.source), store: store.after.product })),
   );
 
-  return [...new Set(names)].flatMap((name) => {
+  return uniqueBy(disks, ({ name }) => name).flatMap(({ name, hasDevice, store }) => {
     const [old, now] = [declarationsOf(before).get(name), declarationsOf(after).get(name)];
     if (old === undefined || now === undefined || now.fields.external) return [];
 
@@ -39,24 +54,27 @@ export function findRedeclared({ before, after, kept }: Comparison): readonly Fo
     );
     if (changed.length === 0) return [];
 
+    const offer = hasDevice ? "recreate the volume" : "delete the volume and its data";
     return {
       object: `volume ${name}`,
-      message: `the ${listed(changed)} of volume "${name}" will change, so Compose will offer to delete the volume`,
+      message: `changing the ${listed(changed)} of volume "${name}" will make Compose offer to ${offer}`,
       causes: [["targets", after.target, `volume-options:${now.key}`] as const],
+      store,
+      ...(hasDevice && onDevice),
     };
   });
 }
 
 export const redeclaredVolume = defineChange({
   code: "redeclared-volume",
-  rank: "outage",
+  rank: "data",
   needsManualStep: true,
   summary: "the options or labels of a data store's volume change",
-  why:
-    'Docker can\'t modify an existing volume. Newer versions of Compose ask "Recreate (data will be lost)?" ' +
-    "at every startup, and delete the volume if you answer yes or use `up --yes`. Otherwise the change has no effect.",
+  why: `${composeAsks} If you answer yes or use \`up --yes\`, Compose deletes the data in the volume. ${otherwise}`,
   help: "Revert the change, or declare the volume under a different key and copy the data there.",
-  source: "docker/compose pkg/compose/create.go, ensureVolume",
+  acceptance:
+    "If the volume doesn't exist yet, already has these settings, or has no data that you need,",
+  source: "measured with Compose 2.26 and 5.6; docker/compose pkg/compose/create.go, ensureVolume",
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27 >",
