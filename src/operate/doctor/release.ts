@@ -160,10 +160,16 @@ function shortText(value: unknown): string {
   return text.length > 100 ? "a long value (not shown)" : text;
 }
 
+/** Quotes a string that could be read as a word of the sentence. */
+function quoteValue(text: string | undefined): string {
+  if (text === undefined) return "not set";
+  return /^(?!(?:true|false|null)$)[a-z]\S*$/i.test(text) ? `"${text}"` : text;
+}
+
 export function describeDifference({ path, installed, written }: ValueDifference): string {
   const key =
     isWithin(path, userFilePath) && path.length > 2 ? `${path.at(-1)} in user.yaml` : keyText(path);
   if (installed === written)
     return `${key} has a different value in the release than in your files`;
-  return `${key} is ${installed ?? "not set"} in the release, but ${written ?? "not set"} in your files`;
+  return `${key} is ${quoteValue(installed)} in the release, but ${quoteValue(written)} in your files`;
 }

@@ -49,13 +49,20 @@ async function refuse(change: Change, { before, after, target }: Difference): Pr
 
   const isProgram = after?.resolved !== undefined;
   const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
-  const acceptanceHelp =
-    `If you keep this change, also add ${describeAllow(change, after)}, ` +
-    "or `milvusc diff` will keep refusing it.";
+  const acceptanceHelp = explainAllow(change, describeAllow(change, after), target);
   const sentences = [
     change.help,
     hasProcedure && gitOpsHelp,
     acceptance ? usedUpHelp : acceptanceHelp,
   ];
   return { ...change, help: sentences.filter(Boolean).join(" ") };
+}
+
+function explainAllow({ code }: Change, allow: string, target: string): string {
+  if (code !== "missing-secret")
+    return `If you keep this change, also add ${allow}, or \`milvusc diff\` will keep refusing it.`;
+
+  return isKubernetes(target)
+    ? `\`milvusc diff\` doesn't check the running cluster, so confirm that you've done this by adding ${allow}.`
+    : `If you've set it somewhere that \`milvusc diff\` can't see, such as on your server, add ${allow}.`;
 }

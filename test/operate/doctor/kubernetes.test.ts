@@ -75,7 +75,7 @@ describe("a Helm release", () => {
         "the release uses chart milvus-5.0.20, but your files specify milvus-5.0.19",
         "standalone.resources.limits.memory is 9Gi in the release, but 4Gi in your files",
         "proxy.maxTaskNum in user.yaml is 9 in the release, but not set in your files",
-        "log.level is debug in the release, but not set in your files",
+        "log.level is "debug" in the release, but not set in your files",
       ]
     `);
   });

@@ -126,7 +126,7 @@ function printChoices(
   if (!commands.some(({ label }) => label === "Start")) return lines;
 
   const plain = [...enter, ...printSteps(commands, context), ...waits];
-  return [...lines, "Or run the steps yourself:", ...plain.map((line) => `  ${line}`)];
+  return [...lines, "By hand:", ...plain.map((line) => `  ${line}`)];
 }
 
 function withoutSetUp({ steps, mainFile }: Installation): readonly InstallStep[] {

@@ -192,6 +192,7 @@ export async function checkSecrets(
   const refusals = new Map<string, Refusal>();
   for (const requirement of readable) {
     const title = titleOf(objectOf(requirement));
+    const quoted = `${requirement.kind} "${requirement.name}"`;
     const object = findSame([...applied, ...live], objectOf(requirement));
     const { binaryData, stringData } = fieldsOf(object);
     const present = { ...object?.data, ...fieldsOf(binaryData), ...fieldsOf(stringData) };
@@ -199,14 +200,14 @@ export async function checkSecrets(
     if (object === undefined)
       refusals.set(title, {
         code: "missing-secret",
-        reason: `${title} doesn't exist in namespace "${namespace.name}"`,
+        reason: `${quoted} doesn't exist in namespace "${namespace.name}"`,
         remedy: creationLines(built, namespace, title),
       });
     else if (lacking.length > 0)
       refusals.set(title, {
         code: "missing-secret-key",
-        reason: `${title} is missing the key ${listed(lacking.map((key) => `"${key}"`))}`,
-        remedy: [`Add that key to ${title}.`],
+        reason: `${quoted} is missing the key ${listed(lacking.map((key) => `"${key}"`))}`,
+        remedy: [`Add that key to ${quoted}.`],
       });
   }
 

@@ -199,8 +199,7 @@ function channels(system: System): Outcome | undefined {
   const [name] = late;
   if (name === undefined)
     return passed(
-      "the write-ahead log is open and accepts writes on " +
-        `${names.length === 1 ? "its only channel" : `all ${total}`}${describeFlush(system)}`,
+      `the write-ahead log is open and accepts writes on every channel${describeFlush(system)}`,
     );
   const lag = lagOf(name);
   const writers = all.filter(({ component }) => /^(?:standalone|streamingnode)$/.test(component));

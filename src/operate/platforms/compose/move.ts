@@ -30,7 +30,7 @@ const title =
 export function move(comparison: Comparison, rebuild: Rebuild): Step | ProcedureObstacle {
   const renames = findRenames(comparison.before, comparison.after);
   if (renames.some(({ old, now }) => [old, now].some(hasOwnName)))
-    return inSteps("A service can't be renamed during a migration.", [
+    return inSteps(comparison.after, "A service can't be renamed during a migration.", [
       "Change only `service-name`.",
       "Make the other changes.",
     ]);
@@ -131,6 +131,7 @@ function refuseOnePlace({ after }: Comparison, { files }: Moves): Step | undefin
   return (
     renamed &&
     inSteps(
+      after,
       `The old and new locations of ${renamed.to.workload.name} are both ${renamed.to.place}.`,
       [
         `Migrate the other data, and leave ${renamed.to.workload.name} on ${renamed.from.source}.`,
@@ -176,15 +177,19 @@ function adviseNewKeys(view: ClusterView, rebound: readonly Mounted[]): Step {
 function detour(comparison: Comparison, { files, members }: Moves): Step | undefined {
   const grown = members.find(({ from, to }) => from.length > 1 && to.length > 1);
   if (grown !== undefined)
-    return inSteps(`The old and new ${grown.product} replicas would have the same names.`, [
-      `Migrate to one replica, with \`storage ${grown.product}\`. Check your rows, then delete the ` +
-        "old replicas' volumes.",
-      `Migrate to \`storage ${grown.product}(${grown.to.length})\`.`,
-    ]);
+    return inSteps(
+      comparison.after,
+      `The old and new ${grown.product} replicas would have the same names.`,
+      [
+        `Migrate to one replica, with \`storage ${grown.product}\`. Check your rows, then delete the ` +
+          "old replicas' volumes.",
+        `Migrate to \`storage ${grown.product}(${grown.to.length})\`.`,
+      ],
+    );
   const networksOf = ([{ workload }]: Members) => workload.networks.map(({ name }) => name.text);
   const mirrored = members.find(({ product }) => product !== "etcd");
   if (mirrored && !networksOf(mirrored.from).some((one) => networksOf(mirrored.to).includes(one)))
-    return inSteps("The old and new object stores wouldn't share a network.", [
+    return inSteps(comparison.after, "The old and new object stores wouldn't share a network.", [
       "Change only the object store.",
       "Make the other changes.",
     ]);
@@ -199,9 +204,13 @@ function detour(comparison: Comparison, { files, members }: Moves): Step | undef
   );
   return (
     taken &&
-    inSteps(`The new location of ${taken.workload.name} overlaps with a location that is in use.`, [
-      "Migrate the data to unused locations. Check your rows, then empty the old locations.",
-      "Make the change that you originally wanted.",
-    ])
+    inSteps(
+      comparison.after,
+      `The new location of ${taken.workload.name} overlaps with a location that is in use.`,
+      [
+        "Migrate the data to unused locations. Check your rows, then empty the old locations.",
+        "Make the change that you originally wanted.",
+      ],
+    )
   );
 }

@@ -18,13 +18,14 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { ignoresNewQueue, switchTarget } from "../procedures/queue-switch.ts";
 import { quoteObject } from "../sentences.ts";
-import { changedNames, contentsOf, isSameDisk, isSameResolved, shownValue } from "../stores.ts";
+import { changedNames, contentsOf, isSameDisk, isSameResolved } from "../stores.ts";
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
-import { describeMove, diskWord } from "./moves.ts";
+import { describeMove } from "./moves.ts";
 import { describeReplacement } from "./outage.ts";
 import { explainIgnoredTenant } from "./pulsar-tenant.ts";
 import { describeValues } from "./restart-values.ts";
+import { describeUnusedDisk, hasOtherBacking } from "./unused-disk.ts";
 import { seriesUpgrade, versionOf } from "./versions.ts";
 import { reboundClaims } from "./volumes.ts";
 
@@ -77,7 +78,9 @@ const movedMetadata = defineChange({
   code: "moved-metadata",
   rank: "data",
   summary: "Milvus switches to a different metadata store",
-  why: "The new location is empty, so Milvus will show no collections, and later it will delete their files.",
+  why:
+    "The new location is empty, so Milvus will show no collections, and later it will delete " +
+    "your old collections' files from the object store.",
   help: "Revert the change, or copy the metadata to the new location first.",
   source:
     "measured: milvusc explain verification; milvus-io/milvus internal/datacoord/garbage_collector.go",
@@ -93,8 +96,8 @@ const movedMetadata = defineChange({
       return {
         why:
           "The new location is empty, so Milvus will start with no collections, and after " +
-          `${isWeekly ? "a week" : "an hour"} it will start deleting their files. ` +
-          "If you revert before then, you'll get everything back.",
+          `${isWeekly ? "a week" : "an hour"} it will start deleting your old collections' files ` +
+          "from the object store. If you revert before then, you'll get everything back.",
       };
     }),
 });
@@ -194,15 +197,10 @@ const movedVolume = defineChange({
       unusedDisks(store).map((disk): FoundChange => {
         const { product, disks } = store.after;
         const now = disks.find(({ workload }) => workload === disk.workload) ?? disks[0];
-        const below = disk.below !== "" && disk.below !== now?.below ? `/${disk.below}` : "";
-        const isRebound = now?.source.text === disk.source.text && now.backing !== disk.backing;
-        const place = `${diskWord(disk)} "${shownValue(disk.source, now?.source)}${below}"`;
-        const owner = quoteObject(disk.workload);
+        const isRebound = now !== undefined && hasOtherBacking(disk, now);
         return {
           object: `data of ${disk.workload}`,
-          message: isRebound
-            ? `the ${place}, where ${owner} stores its data, will use a different driver or device`
-            : `${owner} will stop using the ${place}, which contains its data`,
+          message: describeUnusedDisk(disk, now),
           causes: [
             ...(isRebound ? [["targets", after.target, "volume-options:"] as const] : []),
             ["targets", after.target, `data:${product}`],

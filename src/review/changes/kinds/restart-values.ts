@@ -1,5 +1,6 @@
 /** Lists what differs in the containers that a change replaces. */
 
+import { checkPrefix } from "../../../compiler/model/data-check.ts";
 import type { ComponentChange } from "../components.ts";
 
 interface RestartValues {
@@ -16,14 +17,21 @@ const clearerLabels = new Map([
   ["cpus", "CPU allocation"],
 ]);
 
+/** The variables of the data check are internal, so their names would mean nothing to the user. */
+function clarify(label: string): string {
+  return label.startsWith(checkPrefix)
+    ? "data check settings"
+    : (clearerLabels.get(label) ?? label);
+}
+
 export function describeValues({ what, values = [] }: ComponentChange): RestartValues {
   const shown = values.filter(({ isOnlyNamed }) => !isOnlyNamed).map(({ text }) => text);
   const named = [
     ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
     ...what.filter((label) => !values.some(({ labels }) => labels.includes(label))),
-  ].map((label) => clearerLabels.get(label) ?? label);
+  ].map(clarify);
 
-  const all = [...shown, ...named];
+  const all = [...shown, ...new Set(named)];
   if (all.length === 0) return { details: "", shownValues: [] };
   if (all.length > 4)
     return {

@@ -5,7 +5,7 @@
  */
 
 import { currentText } from "../../../compiler/read/value.ts";
-import type { Store } from "../../../compiler/read/view.ts";
+import type { Store, View } from "../../../compiler/read/view.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { seriesUpgrade } from "../kinds/versions.ts";
@@ -89,6 +89,7 @@ function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined 
   const isOtherCheckout = after.hasWrittenProject && overridden === overriddenProjectName(after);
   if (overridden !== undefined && !isOtherCheckout)
     return inSteps(
+      after,
       `${before.includer} sets the project name, so the migration would run in the wrong project.`,
       [
         `Revert the change, and build with \`target compose { project "${currentText(before.place.project)}" }\`.`,
@@ -97,6 +98,7 @@ function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined 
     );
   if (!isSameResolved(before.milvus, after.milvus))
     return inSteps(
+      after,
       "You can't migrate data and upgrade Milvus at once, because each needs its own rollback.",
       [
         `Migrate the data while still on \`milvus ${before.milvus.text}\`.`,
@@ -120,9 +122,12 @@ function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined 
   );
 }
 
-export function inSteps(why: string, steps: readonly string[]): Step {
+export function inSteps(after: View, why: string, steps: readonly string[]): Step {
+  const command = canApply(after)
+    ? "run `milvusc apply`, and add `--move` if the step migrates data"
+    : "run `milvusc build`, which says how to apply the step";
   return {
-    title: `${why} Make this change in two steps, and run the commands that milvusc prints for each:`,
+    title: `${why} Make this change in two steps. After each edit, ${command}:`,
     commands: steps.map((step, index) => `# ${index + 1}. ${step}`),
   };
 }

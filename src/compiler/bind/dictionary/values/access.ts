@@ -211,6 +211,13 @@ export const accessRows: readonly ValueRow[] = [
   {
     words: "root",
     in: "authorization",
+    when: /^(?:password )?secret$/,
+    write: "HERE > root secret NAME",
+    note: "NAME is the Secret that contains the password.",
+  },
+  {
+    words: "root",
+    in: "authorization",
     when: /^(?!.*\$|(?:password )?(?:env|secret|generated) )/,
     write: "HERE > root env MILVUS_ROOT_PASSWORD",
     note: "The password is then read from that environment variable. On Kubernetes, use `root secret NAME` instead.",

@@ -1,6 +1,6 @@
 /** Reports statements that do less than they read as. Their output is released, so it stays as it is. */
 import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
-import { groupBy } from "../../../../base/text/lists.ts";
+import { groupBy, listed } from "../../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../../model/origins.ts";
 import { isMilvus } from "../../../model/queries.ts";
 import { createLimits, type Limits } from "../../support.ts";
@@ -126,7 +126,10 @@ function checkLeftOut(
     : [];
   for (const [objects, same] of groupBy(metadata, (one) => leftOutBy(one, services, layout))) {
     if (objects === "") continue;
-    const keys = [...new Set(same.map(({ key }) => `"${key}"`))].join(", ");
+    const names = same.map(
+      ({ field, key }) => `the ${field === "labels" ? "label" : "annotation"} "${key}"`,
+    );
+    const keys = listed([...new Set(names)]);
     const help =
       same[0]?.kind === anyKind
         ? "A StatefulSet's PVC templates can't be changed. Use `kubectl label pvc` or `kubectl annotate pvc` instead."
@@ -146,15 +149,15 @@ function leftOutBy(
   layout: Layout,
 ): string {
   const { components, jobs } = layout.deployment;
-  const listed = (kind: string, all: readonly { readonly name: string }[]): string =>
-    all.length === 0 ? "" : `the ${kind} ${all.map(({ name }) => name).join(", ")}`;
+  const nameAll = (kind: string, all: readonly { readonly name: string }[]): string =>
+    all.length === 0 ? "" : `the ${kind} ${listed(all.map(({ name }) => `"${name}"`))}`;
   if (added.kind === anyKind)
-    return listed(
+    return nameAll(
       "PVCs of",
       components.filter((one) => added.components.includes(one.name) && hasClaims(one)),
     );
   if (added.kind === "pod")
-    return listed(
+    return nameAll(
       "pods of the Job",
       jobs.filter((job) => added.components.includes(job.component)),
     );
@@ -163,7 +166,7 @@ function leftOutBy(
   const others = services.filter(
     (one) => isAbout({ ...added, kind: anyKind }, one, layout) && !isAbout(added, one, layout),
   );
-  return listed(
+  return nameAll(
     "Services",
     others.map(({ metadata }) => metadata),
   );

@@ -84,7 +84,7 @@ export function moveWith(
 function stepsBeforeMove(comparison: Comparison): Step | undefined {
   const { before, after, changedStores } = comparison;
   if (changedStores.length > 0 && before.mode !== after.mode)
-    return inSteps("This change also switches the Milvus mode.", [
+    return inSteps(after, "This change also switches the Milvus mode.", [
       `Migrate the data while the cluster is still ${before.mode}.`,
       `Change the cluster to ${after.mode}.`,
     ]);
