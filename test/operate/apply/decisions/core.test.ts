@@ -19,7 +19,6 @@ test("of the changes that need a step or are ranked refused, only mere advice pa
     .filter((kind) => refusedCodes(toChange(kind)).length === 0);
   expect(passing.map(({ code }) => code).sort()).toEqual([
     "changed-profiles",
-    "redeclared-volume",
     "unprotected-claims",
     "variable-place",
   ]);
