@@ -60,7 +60,8 @@ function rebuild(...deleted) {
     const kept = Object.entries(files).filter(([name]) => !deleted.includes(name));
 
     const ran = await milvuscOn(hostWith({ ...after, files: Object.fromEntries(kept) }), words);
-    return [...verdictOf(ran), ...(ran.errors.includes("--move") ? ["offers a move"] : [])];
+    const offersMove = /milvusc apply [^`\n]*--move/.test(ran.errors);
+    return [...verdictOf(ran), ...(offersMove ? ["offers a move"] : [])];
   };
 }
 

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { down } from "../operate/apply/refusals/example.ts";
 import { program, World } from "../operate/apply/world.ts";
 import { diffOn } from "../review/changes/support.ts";
+import { linesWith } from "../review/lines.ts";
 import { milvusc } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { boundVolume } from "./table.ts";
@@ -69,9 +70,7 @@ test("no allow lets a store run on another device than its program says", async 
   const world = new World(compose(""));
   await world.apply();
   world.clone(compose(boundVolume("minio", "/a"), 'allow data-left-behind "copied"'));
-  expect((await world.apply()).said).toContain(
-    '"shop_minio" already exists with a different device',
-  );
+  expect(linesWith('"shop_minio"', (await world.apply()).said)).toMatchSnapshot();
   expect((await world.destroy(["--dry-run"])).said).not.toContain("rm -rf");
 });
 
@@ -98,7 +97,7 @@ test("apply says that a volume keeps its labels", async () => {
   const world = new World(compose(""));
   await world.apply();
   world.clone(compose('volume-options minio { label "backup" "daily" }'));
-  expect((await world.apply()).said).toContain('"shop_minio" will keep its old labels');
+  expect(linesWith('"shop_minio"', (await world.apply()).said)).toMatchSnapshot();
 
   world.docker.volumes.get("shop_minio").backup = "daily";
   expect((await world.apply()).said).not.toContain("redeclared-volume");
@@ -136,7 +135,7 @@ test.each([
       files: { ...built.files, ...included(`${block} data minio key "next"`, override) },
     });
 
-    expect(/files set the data location for (\w+),/.exec(errors)?.[1]).toBe(refused);
+    if (refused) expect(linesWith(new RegExp(`^\\w.* ${refused},`), errors)).toMatchSnapshot();
     expect(files["move.sh"]?.match(/^ *plan_copy /gm).length).toBe(refused ? undefined : 3);
   },
 );

@@ -31,44 +31,30 @@ async function accessLines(text: string, target?: string): Promise<string[]> {
     .map(({ rank, message }) => `${rank} ${message}`);
 }
 
-const losesAccess = 'will no longer be able to connect to "standalone"';
-const gainsAccess = 'will be able to connect to "standalone"';
-const loses = (who: string): string => `outage ${who} ${losesAccess} on port 19530`;
-const gains = (who: string): string => `restart ${who} ${gainsAccess} on port 19530`;
-
 describe.each(["k8s", "helm", "operator"])("%s", (target) => {
   test.each([
-    [
-      "clients namespace web, «batch|jobs»",
-      [loses('any pod in namespace "batch"'), gains('any pod in namespace "jobs"')],
-    ],
-    ["clients namespace «web, batch|batch, web»", []],
-    ["«clients namespace web»", [loses('arbitrary clients except any pod in namespace "web"')]],
-    ["«clients namespace web|»", [gains("anyone")]],
-    [
-      "clients namespace web «{ pod-label app shop }»",
-      [loses('any pod in namespace "web" except pods labeled app=shop in namespace "web"')],
-    ],
-    [
-      'clients namespace web { address "10.«1.0.0/16|0.0.0/8»" }',
-      [gains("addresses in 10.0.0.0/8")],
-    ],
-    [
-      'clients namespace web { address "fd00:«:/16|1::/32»" }',
-      [loses("addresses in fd00::/16 except addresses in fd00:1::/32")],
-    ],
-    [
-      "egress «namespace models 8080|anywhere»",
-      ['restart "standalone" will be able to connect to any address on all ports'],
-    ],
-    ["«service load-balancer»", [`restart anyone ${gainsAccess} from outside Kubernetes`]],
-  ])("%s", async (settings, lines) => {
+    "clients namespace web, «batch|jobs»",
+    "«clients namespace web»",
+    "«clients namespace web|»",
+    "clients namespace web «{ pod-label app shop }»",
+    'clients namespace web { address "10.«1.0.0/16|0.0.0/8»" }',
+    'clients namespace web { address "fd00:«:/16|1::/32»" }',
+    "egress «namespace models 8080|anywhere»",
+    "«service load-balancer»",
+  ])("%s", async (settings) => {
     expect(
       await accessLines(
         S(`authorization on { root secret r }; target k8s { ${settings} }`),
         target,
       ),
-    ).toEqual(lines);
+    ).toMatchSnapshot();
+  });
+
+  test("the order of the clients makes no difference", async () => {
+    const block = "target k8s { clients namespace «web, batch|batch, web» }";
+    expect(await accessLines(S(`authorization on { root secret r }; ${block}`), target)).toEqual(
+      [],
+    );
   });
 
   test("a load balancer that goes is an outage, and new policies are none", async () => {
@@ -108,47 +94,41 @@ test.each(["k8s", "helm"])("%s: narrower source ranges lock clients out", async 
   const service = 'service load-balancer { source-ranges "10.0.0.0/«8|16»" }';
   expect(
     await accessLines(S(`authorization on { root secret r }; target k8s { ${service} }`), target),
-  ).toEqual([
-    `outage addresses in 10.0.0.0/8 except addresses in 10.0.0.0/16 ${losesAccess} from outside Kubernetes`,
-  ]);
+  ).toMatchSnapshot();
 });
 
 test.each([
-  [
-    "expose client «127.0.0.1:|»19530",
-    `restart anyone ${gainsAccess} from other hosts on port 19530`,
-  ],
-  [
-    "target compose { «join web { members standalone }|» }",
-    `outage any container on network "web" ${losesAccess}`,
-  ],
-])("compose: %s", async (statement, line) => {
-  expect(await accessLines(S(statement), "compose")).toEqual([line]);
+  ["expose client «127.0.0.1:|»19530", "restart"],
+  ["target compose { «join web { members standalone }|» }", "outage"],
+])("compose: %s", async (statement, rank) => {
+  const lines = await accessLines(S(statement), "compose");
+  expect(lines.map((line) => line.split(" ")[0])).toEqual([rank]);
+  expect(lines).toMatchSnapshot();
 });
 
 test("an application that leaves Milvus' network is locked out, and another service is not", async () => {
   const cache = { image: "example/a:1", networks: ["«default|web»"] };
   const app = { ...cache, environment: { MILVUS_URI: "http://milvus:19530" } };
-  expect(await accessLines(composeFile({ app, cache }, { networks: { web: {} } }))).toEqual([
-    `outage service "app" ${losesAccess}`,
-  ]);
+  expect(
+    await accessLines(composeFile({ app, cache }, { networks: { web: {} } })),
+  ).toMatchSnapshot();
 });
 
 test.each([
   ["milvus", "ports: [{ port: «19530|grpc» }]", []],
-  ["milvus", "ports: [{ port: 19530«, protocol: UDP» }]", [loses("arbitrary clients")]],
+  ["milvus", "ports: [{ port: 19530«, protocol: UDP» }]", ["outage"]],
   ["other", "ports: [{ port: «19530|80» }]", []],
   [
     "milvus",
     "ports: [{ port: grpc }], from: [{ podSelector: { matchExpressions: [{ key: app, operator: In, values: [«a, |»b] }] } }]",
-    [loses('pods labeled app=a in namespace "shop"')],
+    ["outage"],
   ],
   [
     "milvus",
     "ports: [{ port: grpc }], from: [{ ipBlock: { cidr: 10.0.0.0/8, except: [«10.1.0.0/16|»] } }]",
-    [gains("addresses in 10.0.0.0/8")],
+    ["restart"],
   ],
-])("a hand-written policy for %s: %s", async (app, rule, lines) => {
+])("a hand-written policy for %s: %s", async (app, rule, ranks) => {
   const text = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: milvus, namespace: shop }
@@ -164,7 +144,9 @@ kind: NetworkPolicy
 metadata: { name: milvus, namespace: shop }
 spec: { podSelector: { matchLabels: { app: ${app} } }, ingress: [{ ${rule} }] }
 `;
-  expect(await accessLines(text)).toEqual(lines);
+  const lines = await accessLines(text);
+  expect(lines.map((line) => line.split(" ")[0])).toEqual(ranks);
+  if (lines.length > 0) expect(lines).toMatchSnapshot();
 });
 
 test.each([
@@ -200,7 +182,7 @@ test("larger disks of Pulsar are reported at Pulsar's statement", async () => {
   );
   expect(changes[0]).toMatchObject({
     code: "immutable-field",
-    message: expect.stringContaining("size of its PVCs"),
     range: { start: { line: 2 } },
   });
+  expect(changes[0].message).toMatchSnapshot();
 });

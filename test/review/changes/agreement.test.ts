@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { milvusc, milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { lastLineOf, linesWith } from "../lines.ts";
 import { built, diffOn, handWritten, standalone } from "./support.ts";
 
 const compared = (old, now, ...flags) =>
@@ -17,10 +18,11 @@ test("a new version with another default queue leads to the edit that keeps the 
   const { host, build } = await built(old);
   host.writeFile("c.mvs", standalone("milvus 2.6.27"));
   const { exit, errors } = await build();
-  expect([exit, /new cluster/.test(errors)]).toEqual([1, false]);
+  expect(exit).toBe(1);
+  expect(linesWith(/= help:|^# \d|cluster\b.*--/, errors)).toMatchSnapshot();
   expect(errors).toContain("`milvusc apply --upgrade copy`");
 
-  const [, statement] = /Keep the old queue by setting `(.*?)`/.exec(errors);
+  const [, statement] = /= help: .*?`(storage .*?)`/.exec(errors);
   host.writeFile("c.mvs", standalone(`milvus 2.6.27; ${statement}`));
   expect((await build()).exit).toBe(0);
 });
@@ -64,7 +66,7 @@ test("import says that a chart is newer than the catalog, with or without the ta
       files: { "v.yaml": text },
     });
   const { errors } = await imported(values(() => ""));
-  expect(errors).toMatch(/chart 5.0.25 .*doesn't know this chart's defaults/s);
+  expect(linesWith(/chart 5\.0\.25|\bdefaults\b/, errors)).toMatchSnapshot();
   expect((await imported(values((tag) => `image: { tag: ${tag} }`))).exit).toBe(0);
 });
 
@@ -77,10 +79,10 @@ test("values in a subfolder of a parent chart are one deployment with its values
     "sizes/big.yaml": "milvus:\n  standalone:\n    resources: { limits: { memory: 16Gi } }\n",
   };
   const checked = await milvusc(["check", "."], { files, isTerminal: true });
-  expect(checked.errors).toContain("checked 1 deployment in 2 YAML files");
+  expect(lastLineOf(checked.errors)).toMatch(/ 1 deployment\b.* 2 YAML files/);
   expect(checked.errors).not.toContain("big.yaml");
   const imported = await milvusc(["import", "sizes/big.yaml"], { files });
-  expect(imported.errors).toContain("Pass the parent's values.yaml first");
+  expect(linesWith("Chart.yaml", imported.errors)).toMatchSnapshot();
 });
 
 test.each(["data", "data at risk", "data-at-risk", "rolling restart"])(
@@ -102,6 +104,6 @@ test.each(["build", "graph", "images"])(
     const flags = name === "build" ? ["--target", "helm"] : [];
     const { errors } = await milvusc([name, "values.yaml", ...flags], { files });
     expect(errors.match(/^error\[/gm)).toHaveLength(1);
-    expect(errors).toContain("convert it with `milvusc import`");
+    expect(errors).toMatch(/help: .*`milvusc import`/);
   },
 );

@@ -45,7 +45,7 @@ test.each([
 ])("beside a start script, a change of %s", async (_, changes, data) => {
   const found = await changed(withScript, changes);
   expect(found.data).toEqual(data);
-  if (data.length === 0) expect(found.differences[0].warnings.join()).toContain("runs a script");
+  if (data.length === 0) expect(found.differences[0].warnings).toMatchSnapshot();
 });
 
 test("beside a missing env_file, another name of the same store is no risk", async () => {
@@ -135,7 +135,7 @@ test.each([
   );
   expect(codes).toContain(code);
   expect(codes[0].split(" ")[0]).toBe(code.split(" ")[0]);
-  expect(changes[0].why.includes("no collections")).toBe(target === "k8s");
+  expect(changes[0].why).toMatchSnapshot();
 });
 
 test.each([

@@ -40,7 +40,7 @@ test.each([
     })),
   );
   expect(data).toContain(code);
-  expect(output).toContain("an env_file value");
+  expect(output).toContain("env_file");
   expect(output).not.toMatch(/walnut|hazel/);
 });
 

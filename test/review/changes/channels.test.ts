@@ -1,6 +1,7 @@
 /** Changes of the number of channels, which the starters set. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { entriesWith } from "../lines.ts";
 
 async function compare(version, ...counts) {
   const [before, after] = counts.map(
@@ -9,14 +10,14 @@ async function compare(version, ...counts) {
   );
   const files = { "old.mvs": before, "new.mvs": after };
   const { output } = await milvusc(["diff", "old.mvs", "new.mvs"], { files });
-  return output.replace(/\s+/g, " ");
+  return output;
 }
 
 test.each([
-  ["2", "", /dmlChannelNum.* from 2 to 16.*undo/],
-  ["", "2", /dmlChannelNum.* from 16 to 2.*Keep it at 16/],
-])("from %j to %j is explained", async (from, to, explanation) => {
-  expect(await compare("2.6.27", from, to)).toMatch(explanation);
+  ["2", ""],
+  ["", "2"],
+])("from %j to %j is explained", async (from, to) => {
+  expect(entriesWith("dmlChannelNum", await compare("2.6.27", from, to))).toMatchSnapshot();
 });
 
 test.each([

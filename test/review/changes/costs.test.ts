@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { entriesWith, linesWith } from "../lines.ts";
 
 async function diff(before, after, target, ...flags) {
   const files = { "old.mvs": `cluster a ${before}`, "new.mvs": `cluster a ${after}` };
@@ -14,11 +15,10 @@ const sized = (settings) => `standalone < milvus 2.6.27; standalone { ${settings
 
 test.each(["compose", "k8s", "helm", "operator"])("%s names smaller amounts", async (target) => {
   const [large, small] = [sized("memory 16Gi; cpu 4"), sized("memory 8Gi; cpu 1500m")];
-  expect((await diff(large, small, target)).output).toContain(
-    "(cpu limit 4 -> 1500m, memory limit 16Gi -> 8Gi).  (new.mvs:1:",
-  );
-  expect((await diff(large, small, target)).output).toContain("will be killed");
-  expect((await diff(small, large, target)).output).not.toContain("will be killed");
+  const smaller = (await diff(large, small, target)).output;
+  expect(smaller).toMatch(/4 -> 1500m.*16Gi -> 8Gi.*\(new\.mvs:1:/);
+  expect(entriesWith("16Gi -> 8Gi", smaller)).toMatchSnapshot();
+  expect(entriesWith("8Gi -> 16Gi", (await diff(small, large, target)).output)).toMatchSnapshot();
 });
 
 test("a smaller request is named beside an unchanged limit", async () => {
@@ -27,12 +27,14 @@ test("a smaller request is named beside an unchanged limit", async () => {
 });
 
 test.each([
-  ["pulsar(3)", /pulsarv3.broker.*\(memory limit from unlimited to \w+, .*heap from 4Gi to \d+Mi/],
-  ["kafka(3)", /kafka.*\(memory limit from unlimited to \w+, heap from 4Gi to \w+/],
+  ["pulsar(3)", /pulsarv3.broker.*4Gi/],
+  ["kafka(3)", /kafka.*4Gi/],
 ])("the step from the chart's defaults to ours shows the heap of %s", async (queue, line) => {
   const program = (defaults) =>
     `distributed < milvus 2.6.27; storage ${queue}; target helm { defaults ${defaults} } >`;
-  expect((await diff(program("chart"), program("milvusc"), "helm")).output).toMatch(line);
+  expect(
+    linesWith(line, (await diff(program("chart"), program("milvusc"), "helm")).output),
+  ).toMatchSnapshot();
 });
 
 test("a message names a field as a program or its section does", async () => {
@@ -42,5 +44,5 @@ test("a message names a field as a program or its section does", async () => {
     program("{ stop-timeout 90s }; expose attu 3000"),
     "k8s",
   );
-  expect(output).toMatch(/Deployment "attu".*\(stop timeout 20s -> 1m40s, delay before the stop /);
+  expect(linesWith("20s -> 1m40s", output)).toMatchSnapshot();
 });

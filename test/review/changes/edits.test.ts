@@ -78,7 +78,7 @@ describe("data is at risk", () => {
       compose('data etcd "./volume/etcd"'),
       compose('data etcd "./volumes/etcd"'),
     );
-    expect(errors).toContain("If the data is already in its new location");
+    expect(errors.trimEnd().split("\n").slice(-4).join("\n")).toMatchSnapshot();
   });
 
   test("on a target that the program does not name, which gives a warning", async () => {
@@ -89,7 +89,7 @@ describe("data is at risk", () => {
     });
     expect(exit).toBe(0);
     expect(output).toMatch(
-      /^Cluster .*\nwarning: .*--target helm.*\n[\s\S]*result: refused; data at risk with --target helm/,
+      /^Cluster .*\nwarning: .*--target helm.*\n[\s\S]*result: refused; data at risk .*--target helm/,
     );
     expect(output).not.toContain("--target k8s");
   });
@@ -219,7 +219,7 @@ describe("allow data-left-behind", () => {
       expect(linesWith("copied in March)", accepted.errors)).toMatchSnapshot();
       const later = await edited(S(`storage etcd(3); ${allow}`), S(allow), target);
       expect(later.exit).toBe(1);
-      expect(later.errors).toContain("only applied to an earlier change");
+      expect(linesWith(/= help: .*`allow`/, later.errors)).toMatchSnapshot();
     },
   );
 

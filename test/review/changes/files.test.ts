@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { diff } from "../../../src/index.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { linesWith, warningsIn } from "../lines.ts";
 import { built, diffOn, edited, handWritten, standalone as S } from "./support.ts";
 
 const second = (name: string, port = 19531) => S(`expose client 127.0.0.1:${port}`, name);
@@ -67,9 +68,7 @@ describe("what is on the disk", () => {
   test("the override file counts on both sides", async () => {
     const override = "services: { standalone: { environment: { MINIO_BUCKET_NAME: mine } } }";
     const { host } = await built(S(), "compose", { "o/compose.override.yaml": override });
-    expect((await diffOn(host, "o", "c.mvs")).output).toContain(
-      "o/compose.override.yaml overrides where data",
-    );
+    expect((await diffOn(host, "o", "c.mvs")).differences[0].warnings).toMatchSnapshot();
     host.writeFile("c.mvs", S("config { minio.bucketName mine }"));
     expect(await diffOn(host, "o", "c.mvs")).toMatchObject({
       data: [],
@@ -84,20 +83,17 @@ describe("what is on the disk", () => {
     const statement = 'target compose { data etcd "./mine" }';
     expect((await build()).errors).toContain(statement);
     host.writeFile("c.mvs", S(statement));
-    expect(await build()).toMatchObject({
-      exit: 0,
-      errors: expect.not.stringContaining("overrides where data"),
-    });
+    const { exit, errors } = await build();
+    expect([exit, warningsIn(errors)]).toEqual([0, []]);
   });
 
   test("what an override file leaves open on both sides is a warning, and hides no change", async () => {
     const override = "services: { standalone: { env_file: /etc/milvus.env } }";
     const { host, build } = await built(S(), "compose", { "o/compose.override.yaml": override });
     host.writeFile("c.mvs", S("standalone { memory 8Gi }"));
-    expect(await build()).toMatchObject({
-      exit: 0,
-      errors: expect.stringContaining("wasn't checked"),
-    });
+    const { exit, errors } = await build();
+    expect(exit).toBe(0);
+    expect(warningsIn(errors)).toMatchSnapshot();
     host.writeFile("c.mvs", S("storage etcd(3)"));
     await expectRefusal(host, ["moved-metadata"]);
   });
@@ -128,9 +124,9 @@ describe("what is on the disk", () => {
       });
       await expectRefusal(host, ["renamed-cluster"]);
       host.writeFile("c.mvs", adopted.replace("data all", 'data etcd "./volume/etcd"; data all'));
-      expect(await expectRefusal(host, ["moved-volume"])).toContain(
-        'stop using the folder "./volumes/etcd"',
-      );
+      expect(
+        linesWith("[data-left-behind]", await expectRefusal(host, ["moved-volume"])),
+      ).toMatchSnapshot();
       host.writeFile("c.mvs", adopted);
       expect((await milvuscOn(host, [...buildWords("c.mvs"), "--force"])).exit).toBe(0);
     },
@@ -139,7 +135,7 @@ describe("what is on the disk", () => {
   test("replacing an emptied file is a warning", async () => {
     const { build, change } = await built(S());
     change("o/compose.yaml", () => "");
-    expect((await build("--force")).errors).toContain("o/compose.yaml doesn't deploy Milvus");
+    expect(warningsIn((await build("--force")).errors)).toMatchSnapshot();
   });
 
   test("hiding a file without Milvus is refused", async () => {

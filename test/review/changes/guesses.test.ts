@@ -1,6 +1,9 @@
 /** A guess about other people's text may raise an alarm, but never removes one. */
 import { expect, test } from "vitest";
+import { renderSubject } from "../../../src/base/diagnostics/notice.ts";
+import { handoverGap } from "../../../src/review/changes/searches.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf, linesWith, warningsIn } from "../lines.ts";
 
 async function diff(text: string, limit: string, ...words: string[]) {
   const [old, now] = ["$1", "$2"].map((side) => text.replace(/«(?:([^|»]*)\|)?(.*?)»/g, side));
@@ -96,7 +99,7 @@ spec:
     - kustomize: { patches: [{ ${target ? `target: ${target}, ` : ""}patch: "${patch}" }] }
 `;
     const ran = await diff(text, "outage");
-    expect(ran.output).toContain("hand over");
+    expect(linesWith('"queryNode"', ran.output)).toMatchSnapshot();
     expect(ran.exit, ran.output).toBe(exit);
   },
 );
@@ -116,9 +119,9 @@ test("a time to stop that the files do not show is a gap", async () => {
     "resources: { limits: { cpu: «1|2» } }",
     "terminationGracePeriodSeconds: $GRACE",
   );
-  expect((await diff(text, "outage")).output).toMatch(
-    /an unknown time.*not checked: whether each node/s,
-  );
+  const { output } = await diff(text, "outage");
+  expect(warningsIn(output)).toMatchSnapshot();
+  expect(lastLineOf(output)).toContain(renderSubject(handoverGap));
 });
 
 const withTls =
@@ -139,13 +142,14 @@ test.each([
   ],
 ])("%s: a new Secret must exist: %s", async (target, text) => {
   const { exit, output } = await diff(text, "refused", ...(target ? ["--target", target] : []));
-  expect([exit, output]).toEqual([1, expect.stringContaining('Secret "typo" must exist')]);
+  expect(exit).toBe(1);
+  expect(linesWith('Secret "typo"', output)).toMatchSnapshot();
 });
 
 test("on Compose, a new certificate is a gap", async () => {
-  expect((await diff(withTls, "refused")).output).toMatch(
-    /typo\/tls.key.*must exist.*result: .*secret files exist/s,
-  );
+  expect(
+    linesWith(/typo\/tls.key|^result: /, (await diff(withTls, "refused")).output),
+  ).toMatchSnapshot();
 });
 
 test("the Secret of a Certificate need not exist", async () => {

@@ -44,7 +44,7 @@ test("--chart makes values of two files that show no format", async () => {
 
 test("a parent chart can get a Milvus, and cannot lose it unnoticed", async () => {
   const values = "milvus: { queryNode: { replicas: 2 } }";
-  expect((await compared("app: {}", values)).errors).toContain("no deployment in a.yaml");
+  expect(linesWith("a.yaml", (await compared("app: {}", values)).errors)).toMatchSnapshot();
   expect((await compared(values, "app: {}")).data).toEqual(["unknown-data"]);
   expect((await compared(values, "milvus: { enabled: false }")).data).toEqual(["unknown-data"]);
 });
@@ -112,7 +112,10 @@ test.each([
 ])("beside the service %s, the first build suspects a Milvus: %s", async (service, isSuspect) => {
   const files = { "a.mvs": standalone(), "docker-compose.yml": `services: { app: ${service} }` };
   const ran = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "."], { files });
-  expect([ran.exit, ran.errors.includes("doesn't follow")], ran.errors).toEqual([1, isSuspect]);
+  expect([ran.exit, /`(?:extends|volumes_from)`/.test(ran.errors)], ran.errors).toEqual([
+    1,
+    isSuspect,
+  ]);
 });
 
 test.each([

@@ -1,6 +1,7 @@
 /** A registry in front of an image's name replaces the containers, but is no other image. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 const file = (image) =>
   `services: { milvus: { image: "${image}", command: [milvus, run, standalone], volumes: ["./m:/var/lib/milvus"] } }`;
@@ -12,7 +13,7 @@ async function compared(before, after) {
 
 test.each(["v2.6.27", "latest"])("docker.io/ in front of the tag %s", async (tag) => {
   const output = await compared(`milvusdb/milvus:${tag}`, `docker.io/milvusdb/milvus:${tag}`);
-  expect(output).toContain("(spelling of the image name changed)");
+  expect(linesWith('"milvus"', output)).toMatchSnapshot();
   expect(output).not.toContain("data at risk");
 });
 

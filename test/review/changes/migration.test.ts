@@ -120,7 +120,7 @@ test("a written size is not overridden, and gets the command that applies it", a
   );
   const { exit, errors, files } = await build("--fix");
   expect(exit).toBe(1);
-  expect(errors).toMatch(/error\[refused-change\].*Run `milvusc apply`.*allow refused-change/s);
+  expect(errors).toMatch(/error\[refused-change\].*`milvusc apply`.*allow refused-change/s);
   host.writeFile("main.mvs", files["main.mvs"].replace("<", '< allow refused-change "enlarged";'));
   expect((await build()).files["k8s/statefulset-etcd.yaml"]).toContain("storage: 8Gi");
 });

@@ -1,5 +1,6 @@
 /** Edits that the members of MinIO must share. */
 import { expect, test } from "vitest";
+import { warningsIn } from "../lines.ts";
 import { distributed, edited } from "./support.ts";
 
 const edit = (target, setting, stores = "kafka, minio(4)") =>
@@ -39,5 +40,6 @@ test.each([
 ])("on %s, %s rolls, and the first members wait: %s", async (target, setting, waits) => {
   const { errors, codes } = await edit(target, setting);
   expect(codes).toContain("restart rolling-restart");
-  expect(errors.includes("refuse requests until")).toBe(waits);
+  expect(warningsIn(errors).length > 0, errors).toBe(waits);
+  if (waits) expect(warningsIn(errors)).toMatchSnapshot();
 });

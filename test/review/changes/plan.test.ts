@@ -1,6 +1,7 @@
 /** How the report of `diff` reads: the worst first, old and new values, the edited line, and the totals. */
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { entriesWith, linesWith } from "../lines.ts";
 import { built, handWritten } from "./support.ts";
 
 const program = (more = "", workload = "vectors 25M; dim 768") => `cluster shop distributed <
@@ -45,19 +46,17 @@ describe.each(["compose", "k8s"])("on %s", (target) => {
 
   test("a removed statement is blamed on no other", async () => {
     const report = await diff(program("proxy { memory 2Gi }"), program(), ["--target", target]);
-    expect(report).toMatch(/proxy".*\(memory limit 2Gi -> 8Gi\)\.\n/);
+    expect(report).toMatch(/proxy".* 2Gi -> 8Gi\)\.\n/);
   });
 });
 
 test("each change of a growth points at the number of vectors", async () => {
   const report = await diff(program(), program("", "dim 768; vectors 30M"));
 
-  expect(report).toMatch(
-    /proxy".*\(cpu limit 2 -> 8, memory limit 8Gi -> 32Gi\)\. {2}\(new.mvs:4:23\)\n/,
-  );
+  expect(report).toMatch(/proxy".* 2 -> 8, .* 8Gi -> 32Gi\)\. {2}\(new.mvs:4:23\)\n/);
   expect(linesIn(report)).toEqual([4]);
   expect(report).toContain("\n  querynode x8 { cpu 4; memory 16Gi }\n");
-  expect(report).toMatch(/size before: .* 53 cores.*\nsize after: .* 117 cores.*\n\nresult: /);
+  expect(report.trimEnd().split("\n").slice(-4).join("\n")).toMatchSnapshot();
 });
 
 test("`build` has the totals and the statements too", async () => {
@@ -66,13 +65,13 @@ test("`build` has the totals and the statements too", async () => {
 
   const { errors } = await build();
   expect(errors).toContain("\n  querynode x8 { cpu 4; memory 16Gi }\n");
-  expect(errors).toMatch(/size before: .* 53 cores.*\nsize after: .* 117 cores/);
+  expect(errors).toMatch(/ 53 cores.*\n.* 117 cores/);
 });
 
 test("an edit that changes no size has no totals", async () => {
   const report = await diff(program(), program().replace("Length 100", "Length 200"));
   expect(report).toContain("(proxy.maxNameLength 100 -> 200).  (new.mvs:5:12)\n");
-  expect(report).not.toMatch(/size |current nodes/);
+  expect(report).not.toMatch(/\d+ cores|current nodes/);
 });
 
 test("a smaller amount is said once, with its risk", async () => {
@@ -80,9 +79,9 @@ test("a smaller amount is said once, with its risk", async () => {
   const report = await diff(standalone("8Gi"), standalone("4Gi"), []);
 
   expect(report.match(/"standalone".*/g)).toEqual([
-    expect.stringContaining("(memory limit 8Gi -> 4Gi).  (new.mvs:1:37)"),
+    expect.stringContaining(" 8Gi -> 4Gi).  (new.mvs:1:37)"),
   ]);
-  expect(report).toContain("will be killed");
+  expect(entriesWith("8Gi -> 4Gi", report)).toMatchSnapshot();
 });
 
 test("the data comes before each warning, and the worst cluster first", async () => {
@@ -102,10 +101,8 @@ describe("in hand-written files", () => {
     const [old, now] = ["8g", "16g"].map((memory) => withMilvus([`mem_limit: ${memory}`]));
     const report = await diff(old, now, [], "yaml");
 
-    expect(report).toContain("(memory limit 8Gi -> 16Gi).  (new.yaml:15:16)\n");
-    expect(report).toContain(
-      "size after:  3 containers, 16Gi of memory (2 containers have no memory limit)\n",
-    );
+    expect(report).toContain(" 8Gi -> 16Gi).  (new.yaml:15:16)\n");
+    expect(linesWith(/3 containers.*16Gi/, report)).toMatchSnapshot();
   });
 
   test("a value of a chart is shown at its own line", async () => {

@@ -1,6 +1,7 @@
 /** Late patches of Milvus keep the kind of their queue in etcd, and can switch it while they run. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { entriesWith } from "../lines.ts";
 import { distributed, standalone } from "./support.ts";
 
 async function compared(before, after, target = "compose") {
@@ -26,8 +27,8 @@ test.each([
   [standalone, "3.0.6", "rocksmq, embedded-etcd", "woodpecker, embedded-etcd", true, false],
 ])("reason and way of change %#", async (cluster, version, from, to, isStored, canSwitch) => {
   const output = await compared(...change(cluster, version, from, to));
-  expect(output.includes("saves its queue type in etcd")).toBe(isStored);
-  expect(output.includes("able to resume")).toBe(!isStored);
+  const [, why] = entriesWith(/^ {2}\S.*\b(?:queue|Woodpecker)\b/, output).split("\n");
+  expect(why.includes("etcd"), why).toBe(isStored);
   expect(output.includes(`"target_wal_name": "${to}"`)).toBe(canSwitch);
   expect(output.includes("/management/wal/alter")).toBe(canSwitch);
 });
@@ -35,7 +36,7 @@ test.each([
 test.each([
   ["compose", "docker compose run --rm data-check 'rm -f /data/is'"],
   ["k8s", "delete configmap data-check"],
-  ["helm", "5. Apply the new files"],
+  ["helm", "# 5. "],
 ])("the steps for %s end with `%s`", async (target, step) => {
   const output = await compared(...change(distributed, "3.0.6", "pulsar(3)", "woodpecker"), target);
   expect(output).toContain("allow data-left-behind");

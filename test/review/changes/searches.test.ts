@@ -1,7 +1,10 @@
 /** What `diff`, `build` and `apply` say about searches: the reload, the handover, copies and room. */
 import { describe, expect, test } from "vitest";
+import { renderSubject } from "../../../src/base/diagnostics/notice.ts";
+import { handoverGap } from "../../../src/review/changes/searches.ts";
 import { program, World } from "../../operate/apply/world.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { entriesWith, linesWith, warningsIn } from "../lines.ts";
 import { built, distributed, standalone } from "./support.ts";
 
 const sides = (text: string) =>
@@ -24,7 +27,14 @@ async function build(text: string, target: string): Promise<string> {
 const edit = "«config { log.level warn }»";
 const cluster = (nodes: string, more = edit) =>
   distributed(`mixcoord x2; querynode x3 { ${nodes} }; streamingnode { ${nodes} }; ${more}`);
-const reload = "until the collections are loaded again";
+
+/** Returns what the plan says about the consequences of its changes. */
+async function reasonsOf(text: string, target: string): Promise<string[]> {
+  const { output } = await diff(text, "--target", target, "--format", "json");
+  return [
+    ...new Set<string>(JSON.parse(output).differences[0].changes.flatMap(({ why }) => why ?? [])),
+  ];
+}
 
 test.each([
   ["compose", standalone(edit)],
@@ -32,8 +42,10 @@ test.each([
   ["operator", standalone(edit)],
   ["compose", cluster("memory 8Gi")],
 ])("%s: a restart of %s names the reload", async (target, text) => {
-  expect((await diff(text, "--target", target)).output).toContain(reload);
-  expect(await build(text, target)).toContain(reload);
+  const reasons = await reasonsOf(text, target);
+  expect(reasons).toMatchSnapshot();
+  for (const report of [(await diff(text, "--target", target)).output, await build(text, target)])
+    for (const reason of reasons) expect(report).toContain(reason);
 });
 
 test.each([
@@ -41,59 +53,51 @@ test.each([
   ["helm", distributed(edit)],
   ["helm", distributed("roles { «stop-timeout 5m» }")],
 ])("%s: the outage of %s loads nothing again", async (target, text) => {
-  const { output, exit } = await diff(text, "--target", target);
-  expect([exit, output.includes(reload)]).toEqual([1, false]);
+  expect((await diff(text, "--target", target)).exit).toBe(1);
+  expect(await reasonsOf(text, target)).toMatchSnapshot();
 });
 
 test("Compose names the wait of nodes with a long stop timeout", async () => {
   const { output } = await diff(cluster("stop-timeout 30m"), "--target", "compose");
-  expect(output).toContain("wait up to 30m");
+  expect(linesWith("30m", output)).toMatchSnapshot();
 });
 
 test("on Milvus 2.3, even a whole handover can fail a search", async () => {
   const nodes = "querynode x2 { stop-timeout 30m; «memory 8Gi» }";
   const text = `cluster a distributed < milvus 2.3.22; ${nodes} >`;
   const { output, exit } = await diff(text, "--target", "k8s");
-  expect([exit, output]).toEqual([1, expect.stringContaining("2.3, searches may fail")]);
+  expect(exit).toBe(1);
+  expect(linesWith("Milvus 2.3", output)).toMatchSnapshot();
 });
 
-const whole = /will have 30m to hand over/;
+/** Returns the query nodes' change with its help, and the warnings. These say how long the handover may take. */
+const handoverIn = (report: string): string =>
+  entriesWith(/"querynode"|\b30m [a-z]|^ *warning: |= help: /i, report);
+
 const handovers = [
-  ["stop-timeout 30m", 0, whole],
-  ["stop-timeout 2h", 0, whole],
-  ["memory 8Gi", 0, /may fail during .*2m for querynode.*`stop-timeout 30m`/],
-  [
-    "memory 8Gi; «stop-timeout 30m»",
-    0,
-    /may fail during .*2m for querynode.*only applies to the new nodes/,
-  ],
-  ["«stop-timeout 30m|stop-timeout 5s»", 0, whole],
-  ["stop-timeout 20s", 1, /have only 20s to hand over.*`stop-timeout 30m`/s],
-  [
-    "memory 64Gi; stop-timeout «2m|30m»",
-    1,
-    /have only 2m to hand over.*only applies to the new nodes/s,
-  ],
-  [
-    'stop-timeout 30m; variables { QUERYNODE_GRACEFULSTOPTIMEOUT "3" }',
-    1,
-    /have only 3s to hand over.*increase the Milvus setting queryNode.gracefulStopTimeout/s,
-  ],
+  ["stop-timeout 30m", 0, false],
+  ["stop-timeout 2h", 0, false],
+  ["memory 8Gi", 0, true],
+  ["memory 8Gi; «stop-timeout 30m»", 0, true],
+  ["«stop-timeout 30m|stop-timeout 5s»", 0, false],
+  ["stop-timeout 20s", 1, false],
+  ["memory 64Gi; stop-timeout «2m|30m»", 1, false],
+  ['stop-timeout 30m; variables { QUERYNODE_GRACEFULSTOPTIMEOUT "3" }', 1, false],
 ] as const;
 
 describe.each(["k8s", "helm"])("%s", (target) => {
-  test.each(handovers)("nodes with `%s`", async (nodes, exit, words) => {
+  test.each(handovers)("nodes with `%s`", async (nodes, exit, mayFail) => {
     const ran = await diff(cluster(nodes), "--target", target);
-    expect(ran.output).toMatch(words);
     expect(ran.exit).toBe(exit);
-    expect(ran.output.includes("may fail during")).toBe(/fail during/.test(words.source));
-    expect(await build(cluster(nodes), target)).toMatch(words);
+    expect(ran.output.includes(renderSubject(handoverGap))).toBe(mayFail);
+    expect(handoverIn(ran.output)).toMatchSnapshot();
+    expect(handoverIn(await build(cluster(nodes), target))).toMatchSnapshot();
   });
 
   test.each([
-    ["stop-timeout 30m", edit, 0, whole],
-    ["«stop-timeout 20s|stop-timeout 30m»", "", 1, /have only 20s.*only applies to the new nodes/s],
-  ])("`apply` for nodes with `%s`", async (nodes, more, exit, words) => {
+    ["stop-timeout 30m", edit, 0],
+    ["«stop-timeout 20s|stop-timeout 30m»", "", 1],
+  ])("`apply` for nodes with `%s`", async (nodes, more, exit) => {
     const roles = `mixcoord x2; querynode x3 { ${nodes} }; streamingnode { ${nodes} }; ${more}`;
     const [old, now] = sides(program(target, roles, { mode: "distributed" }));
     const world = new World(old);
@@ -101,18 +105,21 @@ describe.each(["k8s", "helm"])("%s", (target) => {
     world.edit(now);
 
     const ran = await world.apply(["--yes", "--fail-on", "outage"]);
-    expect(ran.said).toMatch(words);
+    expect(handoverIn(ran.said)).toMatchSnapshot();
     expect(ran.exit).toBe(exit);
   });
 
   test("an edit that stops no loaded node names no handover", async () => {
     const text = distributed("proxy { «memory 2Gi» }; querynode «x2|x3» { stop-timeout 20s }");
-    expect((await diff(text, "--target", target)).output).not.toContain("hand over");
+    const { output, exit } = await diff(text, "--target", target);
+    expect([exit, warningsIn(output)]).toEqual([0, []]);
+    expect(linesWith(/"querynode"/i, output)).toMatchSnapshot();
   });
 
   test("a streaming node that is removed hands over too", async () => {
     const { output } = await diff(distributed("streamingnode «x3|x2»"), "--target", target);
-    expect(output).toMatch(/may fail during .*1m for streamingnode\)/);
+    expect(output).toContain(renderSubject(handoverGap));
+    expect(warningsIn(output)).toMatchSnapshot();
   });
 });
 
@@ -139,7 +146,7 @@ test.each([
   ["a patch of another role", release("proxy"), 1],
 ])("hand-written: %s", async (_, text, exit) => {
   const ran = await diff(text);
-  expect(ran.output).toContain("hand over");
+  expect(handoverIn(ran.output)).toMatchSnapshot();
   expect(ran.exit, ran.output).toBe(exit);
 });
 
@@ -151,25 +158,24 @@ test("`check` knows the comment for a patch by hand", async () => {
 
 test("the operator names the room for new limits, and only for those", async () => {
   const resized = await diff(cluster("cpu 2; memory «8|16»Gi", ""), "--target", "operator");
-  expect(resized.output).toMatch(/"queryNode" .*3 more pods \(6 CPU and 48Gi/);
-  expect(resized.output).toMatch(whole);
+  expect(linesWith(/"queryNode"/, resized.output)).toMatchSnapshot();
 
   const edited = await diff(cluster("cpu 2; memory 8Gi"), "--target", "operator");
   expect(edited.output).not.toContain("warning");
 });
 
 test.each([
-  ["querynode x3 { «copies 2» }", "enough streamingnode nodes", 1],
-  ["streamingnode x3; querynode x3 { «copies 2» }", "keep their 2 in-memory replicas", 0],
-])("removing `copies` from `%s` leads to `copies 1`", async (roles, words, exit) => {
+  ["querynode x3 { «copies 2» }", 1],
+  ["streamingnode x3; querynode x3 { «copies 2» }", 0],
+])("removing `copies` from `%s` leads to `copies 1`", async (roles, exit) => {
   const text = distributed(roles.replace("«copies 2»", "«copies 2|»"));
   const ran = await diff(text, "--target", "k8s");
-  expect([ran.exit, ran.output]).toEqual([exit, expect.stringContaining(words)]);
+  expect(ran.exit).toBe(exit);
+  expect(entriesWith("in-memory", ran.output)).toMatchSnapshot();
   expect(await build(text, "k8s")).toContain("`copies 1`");
 
   const advised = await diff(text.replace("2|»", "2|copies 1»"), "--target", "k8s");
-  expect(advised.output).toContain("1 in-memory replica of each collection instead of 2");
-  expect(advised.output).not.toContain("unload");
+  expect(entriesWith("in-memory", advised.output)).toMatchSnapshot();
 });
 
 const withWorkload = (text: string) => distributed(`workload { vectors 10M; dim 768 }; ${text}`);
@@ -182,8 +188,12 @@ test.each([
   ["querynode x4 { memory «4|8»Gi }", false],
   ['querynode x4 { memory «16|8»Gi }; allow workload-exceeds-memory "half is loaded"', false],
 ])("`%s` is an outage for lack of room: %s", async (nodes, warns) => {
-  const { output, errors } = await diff(withWorkload(nodes), "--target", "k8s");
-  expect(/outage:?\n\n?.*but only \S+ will be available/.test(output), output).toBe(warns);
+  const { output, errors } = await diff(withWorkload(nodes), "--target", "k8s", "--format", "json");
+  const { changes } = JSON.parse(output).differences[0];
+  expect(
+    changes.some(({ code, rank }) => code === "too-little-room" && rank === "outage"),
+    output,
+  ).toBe(warns);
   expect(errors).toBe("");
 });
 
@@ -207,7 +217,10 @@ test.each([
 
 test("an upgrade that shrinks the derived memory is judged by the indexes that are built", async () => {
   const text = distributed("milvus 2.6.«9|27»; workload { vectors 50M; dim 768; index autoindex }");
-  expect((await diff(text, "--target", "k8s")).output).toContain("will be available for it");
+  const { output } = await diff(text, "--target", "k8s", "--format", "json");
+  expect(JSON.parse(output).differences[0].changes).toContainEqual(
+    expect.objectContaining({ code: "too-little-room" }),
+  );
 });
 
 const roomy = "memory 32Gi; stop-timeout 30m";

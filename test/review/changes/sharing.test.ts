@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { createRepository } from "../../support/repository.ts";
 import { standalone } from "../import/files.ts";
-import { linesWith } from "../lines.ts";
+import { entriesWith, linesWith } from "../lines.ts";
 
 const folders = [];
 afterEach(() => {
@@ -40,7 +40,13 @@ describe("a rename on external stores", () => {
     const { files } = await milvusc(["build"], { files: { "cluster.mvs": program(old) } });
     const run = (text, ...words) => milvusc(words, { files: { ...files, "cluster.mvs": text } });
     const compared = await run(program(now), "diff", "--fail-on", "data");
-    expect([compared.exit, compared.output]).toEqual([1, expect.stringContaining("the same data")]);
+    expect(compared.exit).toBe(1);
+    expect(
+      entriesWith(/^ {2}\S/, compared.output)
+        .split("\n")
+        .slice(0, 2)
+        .join("\n"),
+    ).toMatchSnapshot();
     expect((await run(program(now), "build")).exit).toBe(1);
     const accepted = await run(
       program(now, '; allow data-left-behind "the old one is gone"'),
@@ -48,7 +54,7 @@ describe("a rename on external stores", () => {
     );
     expect(accepted.exit).toBe(0);
     // The data is where it was, so nothing may advise to start empty.
-    expect(accepted.errors).not.toMatch(/start with no data/);
+    expect(accepted.errors).toMatchSnapshot();
   });
 });
 
@@ -102,7 +108,9 @@ describe("a second cluster on the data of the first", () => {
     const { write, diff } = committed({ "cluster.mvs": parent });
     const withChild = (body) => write("cluster.mvs", `${parent}cluster b extends a < ${body} >`);
     withChild('target compose { out "b" }');
-    expect(await diff("cluster.mvs")).toMatch(/^1 .*both use the Compose project "shop"/s);
+    expect(await diff("cluster.mvs")).toMatch(
+      /^1 .*data at risk\n+[^\n]*"b"[^\n]*"a"[^\n]*project "shop"/s,
+    );
     for (const body of ['target compose { out "b"; project b }', 'target helm { out "b" }']) {
       withChild(body);
       expect(await diff("cluster.mvs")).toMatch(/^0 /);
@@ -135,7 +143,7 @@ describe("a program replaces a Compose file", () => {
     const pair = (...paths) => milvusc("diff", ...paths, "--fail-on", "data");
     for (const [text, result] of [
       [imported, /^0 /],
-      [moved, /^1 .*stop using the folder "\S*volumes\/etcd"/s],
+      [moved, /^1 .*data at risk:?\n+[^\n]*"\S*volumes\/etcd"/s],
     ]) {
       write(program, text);
       write(old, file);
@@ -180,7 +188,7 @@ describe("a program replaces a Compose file", () => {
         'storage rocksmq; target compose { data all "./volumes" }; target k8s { out "x" }',
       ),
     );
-    expect(await diff()).toMatch(/^1 .*from compose to k8s/s);
+    expect(await diff()).toMatch(/^1 .*data at risk:?\n+[^\n]*\bcompose\b.*\bk8s\b/s);
   });
 
   test("without `out`, build proposes only the folder of a file with the same data", async () => {

@@ -61,7 +61,8 @@ describe("the command", () => {
       { safe: false, warning: expect.any(String), edits: [{ text: "127.0.0.1:9091:9091" }] },
     ]);
     const { runs } = JSON.parse((await check(files, "--format=sarif")).output);
-    expect(runs[0].results[1].fixes[0].description.text).toContain("Other hosts");
+    const { warning } = diagnostics.flatMap(({ fixes }) => fixes)[1];
+    expect(runs[0].results[1].fixes[0].description.text).toContain(warning);
   });
 
   test.each(["--fix-yaml -", "--diff -", "--diff --format=json"])("refuses %s", async (words) => {
@@ -289,7 +290,7 @@ test("an interval of minutes stays, and Milvus does not wait for it", async () =
   const text = yamlOf({ minio, standalone: "depends_on: [etcd, minio]" });
   const { files, errors } = await check({ [main]: text }, "--fix-yaml");
   expect(files[main]).toBe(text);
-  expect(errors).toContain("skipped unordered-start: Milvus could wait 300 seconds");
+  expect(linesWith("unordered-start:", errors)).toMatchSnapshot();
 });
 
 test.each([

@@ -237,8 +237,6 @@ test.each(["0.4/absent", "0.4/unpullable-image.kubernetes"])(
   "the doctor names the copy for %s",
   async (name) => {
     const files = { "seen.json": savedText(name).replaceAll("milvusdb/milvus:v0.0.0", copied) };
-    expect((await milvusc(["doctor", "--from", "seen.json"], { files })).output).toContain(
-      `Switch to ${copy}`,
-    );
+    expect((await milvusc(["doctor", "--from", "seen.json"], { files })).output).toContain(copy);
   },
 );

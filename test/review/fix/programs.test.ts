@@ -9,27 +9,23 @@ const fixAll = (text, files = {}) =>
   milvusc(["check", "--fix", "--unsafe-fixes"], { files: { "a.mvs": text, ...files } });
 
 test.each([
-  [`storage minio { image "${withdrawn}" }`, '"milvusdb/minio:RELEASE.2024-12-18', "backup"],
-  [`storage minio { image "${withdrawn}" }; target operator { }`, '"pgsty/silo:', "backup"],
-  ['storage minio { image "minio/minio:latest" }', '"pgsty/silo:', "may refuse a disk"],
-  ["milvus 2.4.4", "milvus 2.4.24", "backup"],
-  ["milvus 2.5.4", "milvus 2.5.27", "backup"],
-  [
-    'attu { image "mirror.example.com/zilliz/attu:v2.4.12" }',
-    "example.com/zilliz/attu:v2.6.",
-    "Attu",
-  ],
-  ["expose minio 9000", "expose minio 127.0.0.1:9000", "close ports"],
-  ["expose minio.console 0.0.0.0:9001", "127.0.0.1:9001", "close ports"],
-  ["expose standalone.metrics 9091", "127.0.0.1:9091", "close ports"],
-])("%s", async (body, result, warning) => {
+  [`storage minio { image "${withdrawn}" }`, '"milvusdb/minio:RELEASE.2024-12-18'],
+  [`storage minio { image "${withdrawn}" }; target operator { }`, '"pgsty/silo:'],
+  ['storage minio { image "minio/minio:latest" }', '"pgsty/silo:'],
+  ["milvus 2.4.4", "milvus 2.4.24"],
+  ["milvus 2.5.4", "milvus 2.5.27"],
+  ['attu { image "mirror.example.com/zilliz/attu:v2.4.12" }', "example.com/zilliz/attu:v2.6."],
+  ["expose minio 9000", "expose minio 127.0.0.1:9000"],
+  ["expose minio.console 0.0.0.0:9001", "127.0.0.1:9001"],
+  ["expose standalone.metrics 9091", "127.0.0.1:9091"],
+])("%s", async (body, result) => {
   const text = programOf(body);
   const safe = await milvusc(["check", "--fix"], { files: { "a.mvs": text } });
   expect(safe.files["a.mvs"]).toBe(text);
 
   const { files, errors } = await fixAll(text);
   expect(files["a.mvs"]).toContain(result);
-  expect(errors).toMatch(new RegExp(`^warning: .*${warning}`, "m"));
+  expect(linesWith(/^warning: /, errors)).toMatchSnapshot();
 });
 
 const application = `services:

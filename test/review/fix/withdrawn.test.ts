@@ -6,6 +6,7 @@ import {
 } from "../../../src/compiler/catalog/stores/withdrawn-images.ts";
 import { resource, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 const main = "compose.yaml";
 const fix = (files, ...words) => milvusc(["check", "--fix-yaml", ...words], { files });
@@ -43,7 +44,7 @@ test.each([
   const files = { [main]: yamlOf(example), "compose.prod.yaml": "services: { etcd: { cpus: 2 } }" };
   const safe = await fix(files);
   expect(safe.files).toEqual(files);
-  expect(lastLines(safe)).toContain(`${image}: its fix (use ${successor}`);
+  expect(lastLines(safe)).toMatch(new RegExp(`${image}: .*${successor}`));
 
   const unsafe = await fix(files, "--unsafe-fixes");
   expect(unsafe.files[main], unsafe.errors).toBe(files[main].replace(image, successor));
@@ -81,14 +82,16 @@ test("they name images in other files, but no comment, chart, mirror or excluded
   ]);
 });
 
-test.each([
-  [copied, /milvusdb\/minio.*before 1\.3\.11.*needs pgsty\/silo/],
-  ["minio/minio:RELEASE.2023-03-20T20-16-18Z", /use pgsty\/silo.*before and after 1\.3\.11/],
-])("the successor of %s names the operators that it fits", async (image, words) => {
-  const written = `image: { repository: ${image.replace(":", ", tag: ")} }`;
-  const text = resource(`dependencies: { storage: { inCluster: { values: { ${written} } } } }`);
-  expect((await fix({ "milvus.yaml": text }, "--unsafe-fixes")).errors).toMatch(words);
-});
+test.each([copied, "minio/minio:RELEASE.2023-03-20T20-16-18Z"])(
+  "the successor of %s names the operators that it fits",
+  async (image) => {
+    const written = `image: { repository: ${image.replace(":", ", tag: ")} }`;
+    const text = resource(`dependencies: { storage: { inCluster: { values: { ${written} } } } }`);
+    expect(
+      linesWith("1.3.11", (await fix({ "milvus.yaml": text }, "--unsafe-fixes")).errors),
+    ).toMatchSnapshot();
+  },
+);
 
 test("the images of a copied chart and its subcharts share one line", async () => {
   const values = "a:\n  repository: bitnami/kafka\nb:\n  repository: minio/mc\n";

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { built, diffOn, standalone } from "../changes/support.ts";
+import { linesWith, warningsIn } from "../lines.ts";
 
 const application = `services:
   app: { image: example/app }
@@ -34,16 +35,14 @@ describe("the application has the main file", () => {
   test.each([
     ["compose.yaml", "replaced"],
     ["docker-compose.yml", "hidden"],
-  ])("%s is not %s, even with --force", async (name, fate) => {
+  ])("%s is not %s, even with --force", async (name) => {
     const { exit, errors, files } = await shop({ [name]: application }).build(
       standalone(),
       "shop",
       "--force",
     );
     expect(exit).toBe(1);
-    expect(errors).toContain(
-      `${fate === "hidden" ? "generated file" : "overwritten"}, so nothing will use the volume "shop_pg"`,
-    );
+    expect(linesWith('"shop_pg"', errors)).toMatchSnapshot();
     expect(errors).toMatch(
       /project "shop".*--out shop\/milvus.*include: \[milvus\/compose.yaml\]/s,
     );
@@ -68,7 +67,7 @@ describe("the application is in the override file", () => {
     const { build } = shop(files);
     const { exit, errors } = await build(standalone());
     expect(exit).toBe(1);
-    expect(errors).toContain('"a_pg" instead of the volume "shop_pg"');
+    expect(errors).toMatch(/"a_pg".*"shop_pg"/);
     expect(errors).toContain('project "shop"');
     expect(await build(program())).toMatchObject({
       exit: 0,
@@ -92,7 +91,7 @@ describe("the application is in the override file", () => {
     await build(program());
     const { exit, errors } = await build(program("", 'project "store"'));
     expect(exit).toBe(1);
-    expect(errors).toContain('"store_pg" instead of the volume "shop_pg"');
+    expect(errors).toMatch(/"store_pg".*"shop_pg"/);
     expect(errors).not.toContain("--move");
     expect((await diffOn(host, "shop", "c.mvs")).data).toContain("moved-neighbour");
   });
@@ -110,22 +109,19 @@ describe("the application is in the override file", () => {
     await build(program());
     host.writeFile("shop/a/compose.override.yaml", host.files()["shop/compose.override.yaml"]);
     const { errors } = await build(program() + standalone("expose client 19531", "b"));
-    expect(errors).toContain('"./a/pg" instead of the folder "./pg"');
+    expect(errors).toMatch(/"\.\/a\/pg".*"\.\/pg"/);
   });
 
   test("it may supply the server of an external store", async () => {
     const store = `services:
   s3: { image: "chrislusf/seaweedfs:4.18", command: server -s3, volumes: [./s3:/data], networks: [backend] }`;
     const { build } = shop({ "compose.override.yaml": store });
-    for (const more of ["", "; standalone { memory 8Gi }"])
-      expect(
-        await build(
-          program(`external s3 "s3:8333" { bucket vectors; credentials secret s3 }${more}`),
-        ),
-      ).toMatchObject({
-        exit: 0,
-        errors: expect.not.stringContaining("overrides where data"),
-      });
+    for (const more of ["", "; standalone { memory 8Gi }"]) {
+      const { exit, errors } = await build(
+        program(`external s3 "s3:8333" { bucket vectors; credentials secret s3 }${more}`),
+      );
+      expect([exit, warningsIn(errors)]).toEqual([0, []]);
+    }
   });
 
   test.each(["chrislusf/seaweedfs:4.18", "dxflrs/garage:v2.2.0"])(
@@ -135,7 +131,7 @@ describe("the application is in the override file", () => {
       const text = standalone('external s3 "s3:8333" { bucket vectors; credentials secret s3 }');
       const { exit, errors } = await shop({ "compose.override.yaml": store }).build(text);
       expect(exit).toBe(0);
-      expect(errors).toContain('Add `backend` to the `networks` of service "s3".');
+      expect(errors).toMatch(/`backend`.*`networks`.*"s3"/);
     },
   );
 
@@ -145,7 +141,7 @@ describe("the application is in the override file", () => {
     const { errors } = await build(
       program('storage kafka; allow data-left-behind for kafka "new"'),
     );
-    expect(errors).toContain('both have a service named "kafka"');
+    expect(linesWith(/^error.*"kafka"/, errors)).toMatchSnapshot();
   });
 });
 
@@ -161,7 +157,10 @@ describe("the application includes the output", () => {
     await build(data("./two"), "next/milvus");
     host.writeFile("next/compose.yaml", including);
     const { changes } = await diffOn(host, "shop/compose.yaml", "next/compose.yaml");
-    expect(changes[0].message).toContain('stop using the folder "./milvus/one"');
+    expect(changes[0]).toMatchObject({
+      code: "moved-volume",
+      message: expect.stringContaining('"./milvus/one"'),
+    });
   });
 
   test.each([
@@ -192,24 +191,23 @@ describe("the application includes the output", () => {
 
   test("its project counts, whatever the program says", async () => {
     const { build } = shop({ "compose.yaml": including });
-    expect((await build(standalone(), "shop/milvus")).errors).toMatch(
-      /runs in project "shop".*`project "shop"`/,
-    );
+    expect(
+      linesWith('`project "shop"`', (await build(standalone(), "shop/milvus")).errors),
+    ).toMatchSnapshot();
     const { errors } = await build(standalone("storage etcd(3)"), "shop/milvus");
-    expect(errors).toContain("in the wrong project");
-    expect(errors).not.toContain("--move");
+    expect(linesWith(/^\S*compose\.yaml /, errors)).toMatchSnapshot();
+    expect(errors).not.toMatch(/milvusc apply [^`\n]*--move/);
     expect((await build(program(), "shop/milvus")).exit).toBe(0);
   });
 
   test.each([
-    ['service named "minio"', application.replace("db:", "minio:")],
-    ['volume named "shop_etcd"', application.replaceAll("pg:", "etcd:")],
-  ])("its %s is not taken over, also before the include is written", async (what, text) => {
+    ["minio", application.replace("db:", "minio:")],
+    ["shop_etcd", application.replaceAll("pg:", "etcd:")],
+  ])("its %s is not taken over, also before the include is written", async (name, text) => {
     const { build } = shop({ "compose.yaml": text });
-    expect(await build(program(), "shop/milvus")).toMatchObject({
-      exit: 1,
-      errors: expect.stringContaining(`both have a ${what}`),
-    });
+    const { exit, errors } = await build(program(), "shop/milvus");
+    expect(exit).toBe(1);
+    expect(linesWith(new RegExp(`^error.*"${name}"`), errors)).toMatchSnapshot();
     expect((await build(standalone(), "shop/milvus")).exit).toBe(0);
   });
 
@@ -232,20 +230,22 @@ describe.each([
     'cluster a distributed < milvus 2.6.27; proxy x2; expose client 127.0.0.1:19530; target compose { project "shop" } >';
 
   test.each([
-    ["127.0.0.1", program(), /its own container.*Set MILVUS_URI to http:\/\/standalone:19530/s],
-    ["standalone", apart, /shares no network.*`network default { members standalone }`/s],
-    ["localhost", apart, /Set MILVUS_URI to http:\/\/standalone:19530. Add `network default/],
+    ["127.0.0.1", program(), /127\.0\.0\.1.*MILVUS_URI .*http:\/\/standalone:19530/s],
+    ["standalone", apart, /\[unreachable-milvus\].*`network default { members standalone }`/s],
+    ["localhost", apart, /MILVUS_URI .*http:\/\/standalone:19530.*`network default/],
     [
       "localhost",
       balanced,
-      /Set MILVUS_URI to http:\/\/proxy:19530. Add `network default { members proxy }`/,
+      /MILVUS_URI .*http:\/\/proxy:19530.*`network default { members proxy }`/,
     ],
   ])(
     "gets the right address in place of %s, also if no file changes",
     async (host, text, warning) => {
       const { build } = shop(dialling(host));
-      for (const ran of [await build(text, out), await build(text, out)])
+      for (const ran of [await build(text, out), await build(text, out)]) {
         expect(ran).toMatchObject({ exit: 0, errors: expect.stringMatching(warning) });
+        expect(linesWith(/\[unreachable-milvus\]|= why:/, ran.errors)).toMatchSnapshot();
+      }
     },
   );
 
@@ -266,7 +266,10 @@ describe("a removed cluster", () => {
     const { differences } = await diffOn(host, "o", "c.mvs");
     const { errors } = await build();
     const { removal } = differences.find((one) => one.cluster === "a");
-    expect(errors).toContain(`keep its data, run:\n\n${removal.stop.join("\n")}\n\nAfter that`);
+    expect(errors).toContain(`:\n\n${removal.stop.join("\n")}\n\n`);
+    expect(errors.indexOf(removal.stop.join("\n"))).toBeLessThan(
+      errors.lastIndexOf(removal.erase.join("\n")),
+    );
     return { stop: removal.stop.join("\n"), erase: removal.erase.join("\n") };
   }
 
@@ -306,9 +309,7 @@ describe("the remedy comes before the way to give up data", () => {
     host.writeFile("c.mvs", standalone("storage etcd(3)"));
     const { errors } = await build();
     expect(errors).not.toContain("fix:");
-    expect(errors).toMatch(
-      /follow the steps below.*--move.*\n {2}allow data-left-behind for etcd "REASON"\n$/s,
-    );
+    expect(errors).toMatch(/= help: .*--move.*\n {2}allow data-left-behind for etcd "REASON"\n$/s);
   });
 
   test("when the objects move to an external store", async () => {
@@ -316,11 +317,9 @@ describe("the remedy comes before the way to give up data", () => {
     const external = 'external s3 "store.test:9000" { bucket "shop"; credentials secret "s" }';
     host.writeFile("c.mvs", standalone(external));
     const { errors } = await build();
-    expect(errors).toMatch(/Copy them yourself.*Copy everything from minio/s);
-    expect(errors).not.toMatch(/can't be copied|copy the objects to|ACCEPT/);
+    expect(errors.slice(errors.indexOf("= help:"))).toMatchSnapshot();
+    expect(errors).not.toContain("ACCEPT");
     host.writeFile("c.mvs", standalone(`${external}; allow data-left-behind "copied"`));
-    expect((await build()).errors).toMatch(
-      /If you've copied.*rm -f \/data\/is.*To start with no data.*\/data-check\/held/s,
-    );
+    expect((await build()).errors.match(/.*\n+.*rm -f \/data\/is.*/g)).toMatchSnapshot();
   });
 });

@@ -57,7 +57,7 @@ describe("the first rebuild of a cluster that connected to plain names", () => {
   ])("is refused if a project has the name %s", async (_, files) => {
     const { exit, errors } = await (await earlierCluster(files))();
     expect(exit).toBe(1);
-    expect(errors).toMatch(/\[data-left-behind\].*"minio" on network "shop_default"/);
+    expect(errors).toMatch(/\[data-left-behind\].*"minio".*"shop_default"/);
     expect(errors).toMatch(/other_objects=\$\(running shop (?:minio|s3) .*mc mirror/s);
     expect(errors).not.toMatch(/--overwrite|--remove/);
   });

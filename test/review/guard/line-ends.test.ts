@@ -1,6 +1,7 @@
 /** Scripts and Git on Windows: `build` repairs CRLF, and tells Git to keep LF. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf } from "../lines.ts";
 
 const withBoth = 'backup { to "./backups" }; target compose { data-check-script file }';
 const build = (body: string, files = {}, ...more: string[]) =>
@@ -15,7 +16,7 @@ const withCrlf = (files: Record<string, string>) =>
 test("a checkout with CRLF is out of date only in its scripts, and a build repairs them", async () => {
   const { files } = await build(withBoth);
   const checkout = withCrlf(files);
-  expect((await build(withBoth, checkout, "--check")).errors).toContain("2 files differ");
+  expect(lastLineOf((await build(withBoth, checkout, "--check")).errors)).toMatchSnapshot();
   const repaired = await build(withBoth, checkout);
   expect(repaired.exit).toBe(0);
   expect(repaired.errors).toContain("wrote backup.sh");
@@ -39,7 +40,7 @@ test("an edited script with CRLF is not overwritten", async () => {
 test("no line of a script is a command with CRLF before the line that repairs it", async () => {
   const { files } = await build(withBoth);
   for (const script of ["backup.sh", "data-check.sh"])
-    expect(files[script]).toMatch(/^(?:#.*\n)+if grep .* # runs it with LF\n/);
+    expect(files[script]).toMatch(/^(?:#.*\n)+if grep .* # .*\n/);
 });
 
 test(".gitattributes names our scripts, and goes with the last one", async () => {

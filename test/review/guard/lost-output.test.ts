@@ -12,6 +12,7 @@ import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
 import { rankedEdits } from "../changes/ranked-edits.ts";
+import { linesWith } from "../lines.ts";
 
 const folders = [];
 afterEach(() => {
@@ -81,6 +82,12 @@ const ways = [
   { name: "always ignored", before: "echo deploy >.gitignore; commit; rm -r deploy", isGone: true },
   { name: "deleted, without Git", before: "rm -rf .git deploy", isGone: true },
 ];
+
+/** The first line tells a first build from one that only assumes that the cluster is new. */
+function expectFirstBuild(said: string): void {
+  expect(said).toMatch(/^0 /);
+  expect(said.split("\n")[0]).toMatchSnapshot();
+}
 
 describe("an edit that puts data at risk is refused, or the build says that it takes the cluster for new", async () => {
   const source = (text) => [{ name: "cluster.mvs", text }];
@@ -157,9 +164,9 @@ describe("a program that moves into a subfolder, and is built there", () => {
     "is compared after `%s`",
     async (steps) => {
       expect(await buildInSubfolder(steps, shop(grown))).toMatch(/^1 .*data-left-behind/s);
-      expect(await buildInSubfolder(steps, shop())).toMatch(
-        /^0 .*Compared with the previous build in \.\.\/deploy/s,
-      );
+      const said = await buildInSubfolder(steps, shop());
+      expect(said).toMatch(/^0 /);
+      expect(linesWith("../deploy", said)).toMatchSnapshot();
     },
   );
 
@@ -170,13 +177,13 @@ describe("a program that moves into a subfolder, and is built there", () => {
   });
 
   test("names the old files if Git shows no move", async () => {
-    expect(await buildInSubfolder("commit; rm cluster.mvs; commit", shop(grown))).toMatch(
-      /^0 .*assumed that cluster.* \.\.\/deploy contains a previous build/s,
-    );
+    const said = await buildInSubfolder("commit; rm cluster.mvs; commit", shop(grown));
+    expect(said).toMatch(/^0 /);
+    expect(linesWith("../deploy", said)).toMatchSnapshot();
   });
 
   test("is new while the old program stays", async () => {
-    expect(await buildInSubfolder("", shop(grown))).toMatch(/^0 .*first build of shop/s);
+    expectFirstBuild(await buildInSubfolder("", shop(grown)));
   });
 });
 
@@ -259,7 +266,7 @@ describe("the build says what it compared with", () => {
     };
     const withoutCommit = (line: string): string => line.replace(/\b[0-9a-f]{10}\b/, "HASH");
 
-    expect(first).toContain("first build of shop\n");
+    expectFirstBuild(first);
     expect({
       folder: await lineAfter("commit", 9),
       git: await lineAfter("rm -r deploy", 10),
@@ -310,9 +317,9 @@ describe("the build says what it compared with", () => {
     const { shell, write, milvusc } = await built(shop() + other, ...words);
     shell("commit; rm -r all/shop");
     write("cluster.mvs", shop(grown) + other);
-    expect(await milvusc("build", ...words)).toMatch(
-      /^1 .*etcd from 1 to 3.*build of all\/shop, as stored in Git/s,
-    );
+    const said = await milvusc("build", ...words);
+    expect(said).toMatch(/^1 .*\[data-left-behind\][^\n]*etcd/s);
+    expect(linesWith(/all\/shop.*Git/, said)).toMatchSnapshot();
   });
 
   test("one deleted object is taken from Git", async () => {
@@ -324,13 +331,17 @@ describe("the build says what it compared with", () => {
       /^1 .*\[data-left-behind\].*git restore deploy\/statefulset-etcd.yaml\n/s,
     );
     write("cluster.mvs", program(""));
-    expect(await milvusc("build")).toMatch(/^0 .*as stored in Git\.\n/s);
+    const said = await milvusc("build");
+    expect(said).toMatch(/^0 /);
+    expect(linesWith("Git", said)).toMatchSnapshot();
   });
 
   test("a plain diff agrees", async () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit; rm -r deploy");
-    expect(await milvusc("diff", "--fail-on", "restart")).toMatch(/^0 .*as stored in Git/s);
+    const said = await milvusc("diff", "--fail-on", "restart");
+    expect(said).toMatch(/^0 /);
+    expect(linesWith("Git", said)).toMatchSnapshot();
     write("cluster.mvs", shop(grown));
     expect(await milvusc("diff", "--fail-on", "data")).toMatch(/^1 .*git restore deploy/s);
   });
@@ -339,9 +350,11 @@ describe("the build says what it compared with", () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit; rm -r deploy");
     write("cluster.mvs", shop("", { target: "k8s" }));
-    expect(await milvusc("build")).toMatch(/^1 .*from compose to k8s/s);
+    expect(await milvusc("build")).toMatch(/^1 [^\n]*\bcompose\b[^\n]*\bk8s\b/);
     write("cluster.mvs", shop("", { target: "k8s", out: "other" }));
-    expect(await milvusc("build")).toMatch(/^0 .*assumed that cluster.*built for compose/s);
+    const said = await milvusc("build");
+    expect(said).toMatch(/^0 /);
+    expect(linesWith(/"shop".*\bcompose\b/, said)).toMatchSnapshot();
   });
 
   test("an override file that was deleted with the folder counts", async () => {
@@ -357,7 +370,7 @@ describe("the build says what it compared with", () => {
     shell("commit; rm deploy/compose.yaml");
     write("cluster.mvs", program("ops"));
     expect(await milvusc("build")).toMatch(
-      /^1 .*stop using the folder "\S*deploy\/volumes\/etcd"/s,
+      /^1 .*\[data-left-behind\][^\n]*"\S*deploy\/volumes\/etcd"/s,
     );
   });
 
@@ -383,8 +396,8 @@ describe("a cluster, its program and its folder are renamed together", () => {
     shell(before);
     write("store.mvs", shop("", { name: "store", out: "store" }));
     shell(after);
-    expect(await milvusc("build")).toMatch(/^1 .*from "shop" to "store"/s);
-    expect(await milvusc("build", "--new-cluster")).toMatch(/^0 .*first build of /s);
+    expect(await milvusc("build")).toMatch(/^1 .*"shop"[^\n]*"store"/s);
+    expectFirstBuild(await milvusc("build", "--new-cluster"));
   });
 });
 
@@ -405,7 +418,7 @@ describe("a first build succeeds", () => {
     const { shell, write, milvusc } = await built(shop());
     shell(commands);
     write("second.mvs", second);
-    expect(await milvusc("build", "second.mvs")).toMatch(/^0 .*first build of /s);
+    expectFirstBuild(await milvusc("build", "second.mvs"));
   });
 
   test.each([
@@ -415,14 +428,14 @@ describe("a first build succeeds", () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit; rm -r cluster.mvs deploy; commit");
     write("cluster.mvs", program);
-    expect(await milvusc("build")).toMatch(/^0 .*first build of /s);
+    expectFirstBuild(await milvusc("build"));
   });
 
   test("for a namesake in another program", async () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit; rm -r deploy");
     write("test/cluster.mvs", shop(grown));
-    expect(await milvusc("build", "test/cluster.mvs")).toMatch(/^0 .*first build of /s);
+    expectFirstBuild(await milvusc("build", "test/cluster.mvs"));
   });
 
   test("long after Git began to ignore the files", async () => {
@@ -432,9 +445,9 @@ describe("a first build succeeds", () => {
       write("cluster.mvs", shop(body));
       shell("commit");
     }
-    expect(await milvusc("build")).toMatch(
-      /^0 .*assumed that cluster.*Git ignores the files in deploy,/s,
-    );
+    const said = await milvusc("build");
+    expect(said).toMatch(/^0 /);
+    expect(linesWith(/"shop".*Git/, said)).toMatchSnapshot();
   });
 });
 
@@ -451,7 +464,8 @@ describe("the advice of a refusal works", () => {
       expect(said).not.toContain("docker");
       shell(gitCommand(said));
       const again = await milvusc("build");
-      expect(again).toMatch(/^1 .*milvusc apply .*--move\n.*No files were written/s);
+      expect(again).toMatch(/^1 .*milvusc apply .*--move\n/s);
+      expect(again.split("--move\n").at(-1)).toMatchSnapshot();
     },
   );
 
@@ -459,11 +473,13 @@ describe("the advice of a refusal works", () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit");
     write("cluster.mvs", shop(grown));
-    expect(await milvusc("build", "--new-cluster")).toMatch(
-      /^1 .*delete them and build again with --new-cluster/s,
-    );
+    const beside = await milvusc("build", "--new-cluster");
+    expect(beside).toMatch(/^1 /);
+    expect(linesWith("--new-cluster", beside)).toMatchSnapshot();
     shell("rm -r deploy");
-    expect(await milvusc("build")).toMatch(/^1 .*old files, build again with --new-cluster/s);
+    const without = await milvusc("build");
+    expect(without).toMatch(/^1 /);
+    expect(linesWith("--new-cluster", without)).toMatchSnapshot();
     expect(await milvusc("build", "--new-cluster")).toMatch(/^0 /);
     expect(await milvusc("build")).toMatch(/^0 .*unchanged/s);
   });
@@ -473,7 +489,7 @@ describe("the advice of a refusal works", () => {
     shell("commit; rm -r deploy");
     write("cluster.mvs", shop(`${grown}; allow data-left-behind "starts empty"`));
     const said = await milvusc("build");
-    expect(said).toMatch(/^0 .*accepted data at risk/s);
+    expect(said).toMatch(/^0 .*data at risk[^\n]*starts empty/s);
     expect(said).not.toContain("unused");
   });
 

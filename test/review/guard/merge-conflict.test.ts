@@ -4,6 +4,7 @@ import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sampleOf } from "../../generator/runs.ts";
 import { createRepository } from "../../support/repository.ts";
+import { linesWith } from "../lines.ts";
 
 // Git takes edits of neighbouring lines for a conflict.
 const program = `cluster base <
@@ -73,7 +74,7 @@ async function expectResolved(conflicts) {
   const said = await milvusc("build");
   expect(said).toMatch(/^0/);
   expect(said).not.toContain("at risk");
-  expect(said.includes("resolved the merge conflict")).toBe(conflicts !== "");
+  expect(said.includes("`git add`")).toBe(conflicts !== "");
   expect(await milvusc("build", "--check")).toMatch(/^0/);
   expect(shell("grep -rl '^<<<<<<<' deploy || true")).toBe("");
 }
@@ -115,7 +116,8 @@ test.each([
   ["MERGE_HEAD", 0],
 ])("after a refusal, the printed command restores %s", async (side, exit) => {
   combine("scale", "merge", "bucket");
-  const said = await expectRefused("both sides of the merge");
+  const said = await expectRefused("[data-left-behind]");
+  expect(linesWith(/\bmerge\b/, said)).toMatchSnapshot();
 
   shell(new RegExp(`git restore --source ${side} .*`).exec(said)[0]);
   expect(shell(`git diff ${side} deploy`)).toBe("");
@@ -131,7 +133,7 @@ test.each([
 
   const said = await milvusc("build", "--cluster", "prod");
   expect(said).toMatch(/^0/);
-  expect(said.match(/will be turned off/g), said).toHaveLength(1);
+  expect(linesWith(/authentication|authorization/i, said)).toMatchSnapshot();
 });
 
 test("a file in which somebody kept one hash line, and added it", async () => {
@@ -142,20 +144,22 @@ test("a file in which somebody kept one hash line, and added it", async () => {
 });
 
 describe("an edit by hand stays", () => {
-  const reason = `${file}: it was edited`;
+  const reason = `${file}: `;
 
   test.each([
     ["key", "edited"],
     ["edited", "key"],
   ])("on a branch: %s and %s", async (ours, theirs) => {
     combine(ours, "merge", theirs);
-    await expectRefused(reason);
+    expect(linesWith(reason, await expectRefused(reason))).toMatchSnapshot();
   });
 
   test("also if data is at risk: no command restores a side over it", async () => {
     combine("scale", "merge", "bucket");
     edit(file, "replicas: 4", "replicas: 2");
-    expect(await expectRefused("both sides of the merge")).not.toContain("git restore");
+    const said = await expectRefused("[data-left-behind]");
+    expect(linesWith(/\bmerge\b/, said)).toMatchSnapshot();
+    expect(said).not.toContain("git restore");
   });
 
   test.each([
@@ -165,7 +169,7 @@ describe("an edit by hand stays", () => {
   ])("during the merge: %j becomes %j", async (old, now) => {
     combine("key", "merge", "scale");
     edit(file, old, now);
-    await expectRefused(reason);
+    expect(linesWith(reason, await expectRefused(reason))).toMatchSnapshot();
   });
 });
 
@@ -175,7 +179,9 @@ test("markers that Git no longer knows need --force", async () => {
   git("update-ref", "-d", "AUTO_MERGE");
   git("update-index", "--clear-resolve-undo");
 
-  expect(await expectRefused("it has a merge conflict")).not.toContain("at risk");
+  const said = await expectRefused("--force");
+  expect(linesWith(/\.yaml: /, said)).toMatchSnapshot();
+  expect(said).not.toContain("at risk");
   expect(await milvusc("build", "--force")).toMatch(/^0/);
   expect(await milvusc("build", "--check")).toMatch(/^0/);
 });

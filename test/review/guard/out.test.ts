@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 const cluster = (name, body, mode = "standalone") =>
   `cluster ${name} ${mode} <\n  milvus 2.6.27\n  ${body}\n>\n`;
@@ -47,7 +48,7 @@ describe("a plain build", () => {
       first.files,
     );
     expect(plain.files).toEqual(both.files);
-    expect(plain.errors).toContain("Next, for cluster dev:");
+    expect(plain.errors).toMatch(/^Next\b.* dev:$/m);
   });
 
   test.each(["compose", "k8s", "helm", "operator"])(
@@ -158,8 +159,8 @@ describe("a plain build", () => {
       dev("d") +
       cluster("prod", `proxy x2 { memory ${memory} }; target k8s { out "p" }`, "distributed");
     const { files } = await run("build", program("2Gi"));
-    expect((await run("build", program("3Gi"), files)).errors).toContain(
-      'Cluster "prod" (Kubernetes):\nThese changes',
+    expect((await run("build", program("3Gi"), files)).errors).toMatch(
+      /"prod" \(Kubernetes\):\n\S/,
     );
   });
 
@@ -189,10 +190,7 @@ describe("a plain build", () => {
   test("does not overwrite the files of another program", async () => {
     const { files } = await milvusc(["build", "b.mvs"], { files: { "b.mvs": dev("x") } });
     const { exit, errors } = await run("build", dev("x"), files);
-    expect([exit, errors]).toEqual([
-      1,
-      expect.stringContaining('written for cluster "dev" in ../b.mvs'),
-    ]);
+    expect([exit, errors]).toEqual([1, expect.stringMatching(/"dev".* \.\.\/b\.mvs/)]);
   });
 });
 
@@ -243,20 +241,20 @@ describe("a changed `out`", () => {
     const files = { ...first.files, [`a/${path}/x`]: "", "a/.env": variables, "a/notes.txt": "" };
     const { errors } = await run("build", program("b"), files);
     expect(errors).toContain(`mv a/${path} `);
-    expect(errors).toContain("doesn't move notes.txt in a.");
+    expect(linesWith("notes.txt", errors)).toMatchSnapshot();
   });
 
   test("does not suggest moving the repository or its project file", async () => {
     const { files } = await run("build", dev("."));
     const project = { ".git/HEAD": "", ".gitignore": "", ".milvusc.yaml": "", "notes.txt": "" };
     const { errors } = await run("build", dev("deploy"), { ...files, ...project });
-    expect(errors).toContain("doesn't move notes.txt in this folder.");
+    expect(linesWith("notes.txt", errors)).toMatchSnapshot();
   });
 
   test("gets no commands while another change would leave data behind", async () => {
     const { files } = await run("build", dev("."));
     const { exit, errors } = await run("build", dev("deploy/dev", "; project other"), files);
-    expect(errors).toMatch(/are in this folder\n.*from "dev" to "other".*\n.*go back to `out "."`/);
+    expect(errors).toMatchSnapshot();
     expect([exit, errors.includes("docker compose")]).toEqual([1, false]);
   });
 
@@ -274,7 +272,7 @@ describe("a changed `out`", () => {
       "deploy/.env": "A=1",
       ".env": "B=2",
     });
-    expect(errors).toContain(".env already exists");
+    expect(linesWith(".env", errors)).toMatchSnapshot();
     expect(errors).not.toMatch(/^ +(cp|mv) /m);
   });
 
@@ -309,9 +307,7 @@ describe("a changed `out`", () => {
   test("is found in the folder that build wrote, and not in a copy", async () => {
     const { files } = await run("build", dev("ops/a"));
     const all = { ...files, "copy/compose.yaml": files["ops/a/compose.yaml"] };
-    expect((await run("build", dev("b"), all)).errors).toContain(
-      'files of cluster "dev" are in ops/a\n',
-    );
+    expect((await run("build", dev("b"), all)).errors).toMatch(/"dev".* ops\/a\n/);
     const { errors } = await run("build", cluster("dev", ""), all);
     expect(errors.match(/out "[^"]*"/g)).toEqual(['out "ops/a"']);
   });
@@ -324,7 +320,8 @@ describe("a changed `out`", () => {
   test("another target gets a warning, since it starts without the data", async () => {
     const { files } = await run("build", dev("a"));
     const { exit, errors } = await run("build", cluster("dev", 'target helm { out "b" }'), files);
-    expect([exit, errors]).toEqual([0, expect.stringContaining("also built for compose, in a")]);
+    expect(exit).toBe(0);
+    expect(linesWith(/"dev".*\bcompose\b/, errors)).toMatchSnapshot();
   });
 });
 
@@ -359,10 +356,7 @@ describe("a cluster that the program no longer has", () => {
   test("does not hide the move of another one into its folder", async () => {
     const { files } = await run("build", dev("dev") + old);
     const { exit, errors } = await run("build --force", dev("deploy/old"), files);
-    expect([exit, errors]).toEqual([
-      1,
-      expect.stringContaining('files of cluster "dev" are in dev'),
-    ]);
+    expect([exit, errors]).toEqual([1, expect.stringMatching(/`out`.*"dev".* dev\n/)]);
   });
 });
 

@@ -4,6 +4,7 @@ import { findDeployments } from "../../../src/cli/doctor/deployment.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
+import { linesWith } from "../lines.ts";
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
@@ -66,7 +67,7 @@ describe.each([
     change('"deploy/prod"', '"ops/prod"');
     expect(await ranks(...words)).toEqual([1, "dev compose data", ...unchanged.slice(1)]);
     expect(await milvusc("diff", ...words)).toMatch(
-      /stop using the folder "\S*deploy\/dev\/volumes\/etcd".*warning: .*deploy\/prod.* ops\/prod/s,
+      /data at risk:?\n+[^\n]*"\S*deploy\/dev\/volumes\/etcd".*warning: .*deploy\/prod.* ops\/prod/s,
     );
   });
 
@@ -84,7 +85,7 @@ describe.each([
 
   test("names a deleted cluster", async () => {
     write("cluster.mvs", program.replace(/cluster test .*?\n>\n/s, ""));
-    expect(await milvusc("diff", ...words)).toMatch(/"test" \(Compose\): .*no longer built/);
+    expect(linesWith('"test" (Compose)', await milvusc("diff", ...words))).toMatchSnapshot();
   });
 });
 
@@ -138,9 +139,9 @@ test("the override file in an `out` folder counts", async () => {
 test("before the first build, all is new", async () => {
   git("checkout", "--quiet", "--orphan", "empty");
   git("rm", "-rfq", "deploy");
-  expect(await milvusc("diff")).toMatch(
-    /^0 Cluster "dev" \(Compose\): [^\n]*new cluster\n.*"prod" \(Helm\): [^\n]*new cluster\n/s,
-  );
+  const said = await milvusc("diff");
+  expect(said).toMatch(/^0 /);
+  expect(linesWith(/"dev" \(Compose\)|"prod" \(Helm\)/, said)).toMatchSnapshot();
 });
 
 test("without `out`, a plain diff says what it needs", async () => {

@@ -1,6 +1,7 @@
 /** The report of `import` accounts for each value. test/oracles/import.test.ts lets Compose and Helm judge that. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 import { distributed, resource, standalone, variable } from "./files.ts";
 import { imported, scripted } from "./support.ts";
 
@@ -61,5 +62,6 @@ test("the node's disk is refused where it would hide objects", async () => {
   const input =
     "cluster a standalone < milvus 2.5.27; storage local; target helm { node-disk on } >";
   const { exit, errors } = await milvusc(["build", "-", "--target", "helm"], { input });
-  expect([exit, errors]).toEqual([1, expect.stringContaining("mount the node's disk over")]);
+  expect(exit).toBe(1);
+  expect(linesWith(/^error/, errors)).toMatchSnapshot();
 });

@@ -152,7 +152,7 @@ test("the printed build names the folder if the program lies elsewhere", async (
 
 test("data inside a pod is a warning", async () => {
   const { report } = await ofValues("etcd: {persistence: {enabled: false}}");
-  expect(report).toMatch(/DELETE their data:\n {2}values.yaml:1: etcd stores/);
+  expect(report.match(/.*\n {2}values.yaml:1: etcd .*/)?.[0]).toMatchSnapshot();
 });
 
 test("a file in the place of the own file is not replaced", async () => {
@@ -228,6 +228,7 @@ test("pasted values give a program that says what it assumes", async () => {
   const { files, assumed } = await previewYaml(source, { release: "shop" });
   expect(Object.keys(assumed)).toEqual(["namespace", "chart"]);
   expect(files[0].text).toMatch(
-    /^\/\/ These values are assumptions: namespace default, chart .*release shop.*set "log.level" "warn"/s,
+    /^\/\/ .*namespace default, chart .*release shop.*set "log.level" "warn"/s,
   );
+  expect(files[0].text.split("\n")[0]).toMatchSnapshot();
 });

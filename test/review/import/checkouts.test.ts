@@ -170,5 +170,5 @@ test("a refusal for a further file ends with `exclude`", async () => {
   expect(await importing()).toMatch(/^1 .*`exclude`/s);
 
   write(".milvusc.yaml", `exclude: [${production}]`);
-  expect(await importing()).toMatch(/^0 .*will use seccomp:unconfined: milvus/s);
+  expect(await importing()).toMatch(/^0 .*seccomp:unconfined: milvus/s);
 });

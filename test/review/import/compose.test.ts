@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { importDeployment } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 import { composeFiles, distributed, embedded, inVolumes, standalone, variable } from "./files.ts";
 import { expectRendered, imported, obstaclesIn, refused } from "./support.ts";
 
@@ -117,7 +118,7 @@ test("a value that cannot be written is reported, and the rest is imported", asy
     file(milvus({ environment: { PROXY_MAXNAMELENGTH: "long", NOTE: "a\nb" } })),
   );
   expect(program).not.toMatch(/config|variables/);
-  expect(report).toMatch(/Not carried over:.*maxNameLength/s);
+  expect(report.match(/^\S.*\n(?: .*\n)*? .*maxNameLength.*/im)?.[0]).toMatchSnapshot();
 });
 
 test("an override file counts, and is moved out of the way", async () => {
@@ -250,12 +251,12 @@ test("a file with MinIO's password is not taken for the password", async () => {
   const environment = { MINIO_ROOT_PASSWORD_FILE: "/run/secrets/minio" };
   const { program, report } = await imported(file(standalone({ minio: { environment } })));
   expect(program).not.toContain("_FILE");
-  expect(report).toMatch(/Not carried over:\n.*MINIO_ROOT_PASSWORD_FILE of minio/);
+  expect(report.match(/^\S.*\n.*MINIO_ROOT_PASSWORD_FILE.*/m)?.[0]).toMatchSnapshot();
 });
 
 test("COMPOSE_FILE would keep Compose from finding the new file", async () => {
   const files = file(standalone(), { ".env": "COMPOSE_FILE=docker-compose.yml\n" });
-  expect((await imported(files)).report).toContain("remove COMPOSE_FILE from .env");
+  expect(linesWith("COMPOSE_FILE", (await imported(files)).report)).toMatchSnapshot();
 });
 
 test("an empty variable is no login, and an IP address is no host name", async () => {

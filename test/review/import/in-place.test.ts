@@ -75,9 +75,9 @@ test.each([
     [main]: `name: a\n${before}${standalone()}`,
     "other.yml": other,
   });
-  expect(files[main]).toBe(
-    `name: a\n# Note: a relative path in DATA is now resolved from milvus/, so make it absolute.\n${after}`,
-  );
+  const [name, note, ...rest] = files[main].split("\n");
+  expect([name, ...rest].join("\n")).toBe(`name: a\n${after}`);
+  expect(note).toMatchSnapshot();
 });
 
 test("what an override file says about Milvus stays there", async () => {
@@ -156,7 +156,7 @@ test("a second run changes nothing, and works again after going back", async () 
   const { files } = await inPlace({ [main]: application });
   const again = await milvusc(["import", main, "--in-place"], { files });
   expect([again.exit, again.files]).toEqual([1, files]);
-  expect(again.errors).toContain("already generated");
+  expect(again.errors).toMatchSnapshot();
 
   expect((await inPlace({ ...files, [main]: application })).files).toEqual(files);
 });
@@ -255,7 +255,7 @@ test("the report of an edit names each loss, because no second import can", asyn
     Array.from({ length: 30 }, (_, index) => [`net.core.setting_${index}`, 1]),
   );
   const { errors } = await inPlace({ [main]: standalone({ milvus: { sysctls } }) });
-  expect(errors).toContain("setting_29 of milvus");
+  expect(errors).toMatch(/setting_29 .*milvus/);
 });
 
 test("with --all, check does not repeat the findings of the program in its output", async () => {

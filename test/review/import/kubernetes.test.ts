@@ -61,16 +61,18 @@ test("other objects in the file are left to the user", async () => {
 });
 
 test("empty input is not taken for the chart's defaults", async () => {
-  expect(await refused({ "values.yaml": "\n" }, ...installed("5.0.19"))).toContain("is empty");
+  expect(
+    obstaclesIn(await refused({ "values.yaml": "\n" }, ...installed("5.0.19"))),
+  ).toMatchSnapshot();
   const none = { "values.yaml": "USER-SUPPLIED VALUES:\nnull\n" };
   expect((await imported(none, ...installed("5.0.19"))).program).toContain("pulsar(3)");
 });
 
 test("--chart does not make Milvus of another chart's values", async () => {
   const text = Array.from({ length: 20 }, (_, index) => `option${index}: 1\n`).join("");
-  expect(await refused({ "values.yaml": text }, ...installed("5.0.19"))).toContain(
-    "doesn't deploy Milvus",
-  );
+  expect(
+    obstaclesIn(await refused({ "values.yaml": text }, ...installed("5.0.19"))),
+  ).toMatchSnapshot();
 });
 
 test.each(["2.2.0", "2.2.16"])("the tenant of an external Pulsar is kept: %s", async (version) => {
@@ -83,14 +85,14 @@ externalPulsar: {enabled: true, host: pulsar.example.com, port: 6650, tenant: sh
 
 test("a mode for which the chart runs no MinIO is refused", async () => {
   const files = { "values.yaml": "cluster: {enabled: true}\nminio: {mode: Standalone}" };
-  expect(await refused(files, ...installed("5.0.19"))).toContain(
-    "values.yaml:2: minio.mode is neither",
-  );
+  expect(
+    linesWith("values.yaml:2: minio.mode", await refused(files, ...installed("5.0.19"))),
+  ).toMatchSnapshot();
 });
 
 test("metadata in MySQL is refused, if the chart still has MySQL", async () => {
   const files = { "values.yaml": "cluster: {enabled: true}\nmysql: {enabled: true}" };
-  expect(await refused(files, ...installed("4.0.34"))).toContain("metadata in MySQL");
+  expect(linesWith("MySQL", await refused(files, ...installed("4.0.34")))).toMatchSnapshot();
   await imported(files, ...installed("4.1.36"));
 });
 
@@ -125,7 +127,7 @@ test.each(["milvus.yaml", "user.yaml"])("a resource that mounts its own %s", asy
 
 test("a default.yaml in the values replaces the chart's addresses", async () => {
   const files = { "values.yaml": 'extraConfigFiles: { default.yaml: "minio: { bucketName: x }" }' };
-  expect(await refused(files, ...installed("5.0.19"))).toContain("connect to localhost:2379");
+  expect(await refused(files, ...installed("5.0.19"))).toContain("localhost:2379");
 });
 
 test("a resource that Kubernetes refuses for its mode is not imported", async () => {

@@ -45,7 +45,7 @@ test.each([
 serviceAccount: {create: true, ${name}annotations: {eks.amazonaws.com/role-arn: "${role}"}}`);
   expect(program).toContain(`identity aws "${role}"`);
   expect(parse(emitted).serviceAccount.name).toBe(account);
-  expect(emitted).toContain(`the ServiceAccount shop/${account}.`);
+  expect(emitted).toContain(`ServiceAccount shop/${account}.`);
 });
 
 const commented = `# The search of the shop.

@@ -1,6 +1,7 @@
 /** Inputs for which "Same data" would be a guess or would hide a loss, and those that only look so. */
 import { expect, test } from "vitest";
 import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { linesWith } from "../lines.ts";
 import { imported, installed, obstaclesIn, refused } from "./support.ts";
 
 const flags = installed("5.0.19");
@@ -48,16 +49,13 @@ test("values that a tool installs with the official chart are imported, with a p
   - {name: milvus, repo: 'https://zilliztech.github.io/milvus-helm', valuesFile: values.yaml}
   - {name: shop, repo: 'https://example.org', valuesFile: shop.yaml}`;
   const files = { "values.yaml": small, "kustomization.yaml": kustomization };
-  expect((await imported(files, ...flags)).report).toContain(
-    "chart 5.0.19 from zilliztech/milvus-helm renders",
-  );
+  expect(
+    linesWith("zilliztech/milvus-helm", (await imported(files, ...flags)).report),
+  ).toMatchSnapshot();
 });
 
 test.each([
-  [
-    "minio: {enabled: false, externalS3: {enabled: true}}",
-    /\[unknown-host\].*Did you mean `externalS3`/s,
-  ],
+  ["minio: {enabled: false, externalS3: {enabled: true}}", /\[unknown-host\].*`externalS3`/s],
   ["etcd: {enabled: false}", /\[unknown-host\]/],
   ["tolerations: {key: spot}", /\[invalid-field\]/],
 ])("values that cannot run are refused with the finding of check: %s", async (line, words) => {
@@ -99,10 +97,10 @@ test.each([
   ["cpu", "cpus: 8"],
   ["image", "image: milvusdb/milvus:v2.6.26"],
   ["resource group", "MILVUS_SERVER_LABEL_RESOURCE_GROUP: hot"],
-])("services of one role that differ in %s are refused", async (field, line) => {
-  expect(await refused(queryNodes(line), "--project", "shop")).toContain(
-    `a and b differ in ${field},`,
-  );
+])("services of one role that differ in %s are refused", async (_, line) => {
+  expect(
+    linesWith(/^ {2}\S+:\d+: /, await refused(queryNodes(line), "--project", "shop")),
+  ).toMatchSnapshot();
 });
 
 test("services of one role that are alike become its replicas", async () => {

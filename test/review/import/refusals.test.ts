@@ -132,7 +132,7 @@ test("the owner states what a script sets, and the report says that it rests on 
   );
   expect(program).toContain('minio.bucketName env BUCKET "docs"');
   expect(linesWith(/^Same data/, report)).toMatchSnapshot();
-  expect(report).toContain("the script in command of milvus");
+  expect(linesWith(/\bcommand\b.* milvus\b/, report)).toMatchSnapshot();
   await expectBuild({ ...files, "a.mvs": program }, report);
   expect(program + report).not.toContain("hunter");
 });
@@ -158,9 +158,7 @@ test("the script of a store is reported at its line, and its folder is never gue
 
 test("a service without replicas is named at its line", async () => {
   const text = standalone({ milvus: { deploy: { replicas: variable("WITH_MILVUS:-0") } } });
-  expect(await refused(file(text))).toContain(
-    `:${lineOf(text, "replicas")}: service "milvus" is turned off`,
-  );
+  expect(linesWith(`:${lineOf(text, "replicas")}: `, await refused(file(text)))).toMatchSnapshot();
   await imported(file(text, { ".env": "WITH_MILVUS=1" }));
 });
 
@@ -214,7 +212,7 @@ test("values of a parent chart lead to no command that changes the chart", async
       files: built.files,
     },
   );
-  expect(upgrade.files["u.sh"]).toContain("with its own chart");
+  expect(linesWith(/release search\b.*\bchart\b/, upgrade.files["u.sh"])).toMatchSnapshot();
   expect(upgrade.files["u.sh"]).not.toMatch(/^[^#\n]*helm upgrade/m);
 });
 

@@ -51,9 +51,8 @@ test.each(targets.filter(({ name }) => name !== "k8s"))("$name", patience, async
       chart: writtenChartOf(deployment) ?? chartFor(deployment.milvusVersion),
       milvus: deployment.milvusVersion,
     });
-    fc.pre(!report.includes("move the Azure account"));
     // A list with a password goes into the file of passwords whole, and would hide the names of the data.
-    fc.pre(!/both the password .* which the cluster file needs/.test(report));
+    fc.pre(!report.includes("`valueFrom`"));
     const expected = facts(deployment, target.name);
     // Import leaves a Service beside the resource to the user, and the operator's own has the default port.
     if (target.name === "operator" && /Service \S+-client/.test(report)) expected.ports = 19530;

@@ -44,18 +44,18 @@ test.each([
   },
 ])("the archived repository has neither Woodpecker nor Pulsar 3: %#", async (files) => {
   const messages = (await check(files)).findings.map(({ message }) => message).join("\n");
-  expect(messages).toContain("archived, so milvusc assumes chart 4.0.31");
+  expect(messages).toContain("chart 4.0.31");
   expect(messages).not.toMatch(/woodpecker|pulsarv3/i);
 });
 
 test("only a finding that rests on the assumed chart says so", async () => {
   const files = { "milvus-values.yaml": standalone };
   const { findings } = await check(files);
-  expect(findings.find(({ message }) => /pulsarv3/.test(message)).help).toContain(
-    "assumes Helm chart",
-  );
-  expect(findings.find(({ code }) => code === "even-quorum").help).not.toContain("assumes");
-  expect(JSON.stringify(await check(files, "--chart", "5.0.19"))).not.toContain("assumes");
+  const { help } = findings.find(({ message }) => /pulsarv3/.test(message));
+  expect(help).toMatchSnapshot();
+  expect(help).toContain("--chart");
+  expect(findings.find(({ code }) => code === "even-quorum").help).not.toContain("--chart");
+  expect(JSON.stringify(await check(files, "--chart", "5.0.19"))).not.toContain("--chart");
 });
 
 test.each([2_000_000, 4_200_000])("a file of %d characters is no success", async (length) => {

@@ -6,6 +6,7 @@ import { parse } from "yaml";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { compose, manifests, overridden } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 const open = compose.replace("127.0.0.1:19530:19530", "9091:9091");
 
@@ -38,7 +39,8 @@ test("a folder means its programs, and --fix changes only programs", async () =>
 
 test("a file without Milvus says so and passes", async () => {
   const ran = await milvusc(["check", "--strict", "ci.yml"], { files: { "ci.yml": "on: push\n" } });
-  expect(ran).toMatchObject({ exit: 0, errors: expect.stringContaining("no Milvus found") });
+  expect(ran.exit).toBe(0);
+  expect(ran.errors).toMatchSnapshot();
 });
 
 test.each([
@@ -75,9 +77,9 @@ test("a file outside the root is not read", async () => {
     "a.env": "",
   };
   expect((await milvusc(["check", "app/a.yml"], { files })).errors).toBe("");
-  expect((await milvusc(["check", "app/a.yml", "--root", "app"], { files })).errors).toContain(
-    "outside the root",
-  );
+  expect(
+    linesWith("a.env", (await milvusc(["check", "app/a.yml", "--root", "app"], { files })).errors),
+  ).toMatchSnapshot();
 });
 
 const wide = () => Buffer.from("\ufeffname: 向量 😀", "utf16le");

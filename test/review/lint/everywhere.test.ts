@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { topicText } from "../../../src/cli/explain/topic.ts";
 import { check, diff } from "../../../src/index.ts";
 import { compose } from "../../compiler/read/support.ts";
+import { linesWith } from "../lines.ts";
 
 test("explain knows every code in the source", () => {
   const texts = ["src", "targets"].flatMap((folder) =>
@@ -22,8 +23,8 @@ test("explain knows every code in the source", () => {
 });
 
 test("explain shows a rule's YAML, or why it has none", () => {
-  expect(topicText(["credential-mismatch"])).toMatch(/In YAML, wrong[\s\S]*MINIO_ROOT_PASSWORD/);
-  expect(topicText(["unused-qps"])).toContain("Not checked in YAML files");
+  expect(topicText(["credential-mismatch"])).toMatch(/YAML[\s\S]*MINIO_ROOT_PASSWORD/);
+  expect(linesWith("YAML", topicText(["unused-qps"]))).toMatchSnapshot();
 });
 
 const moved = compose.replace("./volumes/etcd:", "./elsewhere:");

@@ -253,5 +253,5 @@ test("a Milvus that reads no user.yaml is not told to use one", async () => {
     "user.yaml": "log: { level: warn }",
   });
   const { help } = (await checked(files)).find(({ code }) => code === "ignored-config-file");
-  expect(help).toMatch(/^Use environment variables/);
+  expect(help).toMatchSnapshot();
 });

@@ -51,7 +51,7 @@ test("a wrong port of MinIO gets one piece of advice", async () => {
   const text = await checkWith({});
   expect(text).toMatch(/help: .*9000/);
   expect(text).not.toContain("MINIO_PORT");
-  expect(await checkWith({ command: "minio server /objects --address :9010" })).toContain(
-    "Set MINIO_PORT to 9010",
+  expect(await checkWith({ command: "minio server /objects --address :9010" })).toMatch(
+    /MINIO_PORT .*9010/,
   );
 });

@@ -26,10 +26,10 @@ const others = Object.fromEntries(
 );
 
 test.each([
-  ["mem_limit: 64m", "insufficient-memory: odd is limited to 64Mi"],
-  ["image: milvusdb/milvus:v2.5.27", "image-version-mismatch: odd would run Milvus 2.5.27"],
-  ["ports: [9092:9091]", 'exposed-metrics: the metrics port of "odd"'],
-  ["LOG_LEVEL: loud", 'invalid-config-value: "log.level"'],
+  ["mem_limit: 64m", /^insufficient-memory: odd .*64Mi/],
+  ["image: milvusdb/milvus:v2.5.27", /^image-version-mismatch: odd .*2\.5\.27/],
+  ["ports: [9092:9091]", /^exposed-metrics: .*"odd"/],
+  ["LOG_LEVEL: loud", /^invalid-config-value: "log.level"/],
 ])("%s is found in any service of a role, once", async (line, finding) => {
   const usual = ["mem_limit: 8g", "ports: [127.0.0.1:9091:9091]", "LOG_LEVEL: warn"];
   const [good, odd] = [role("querynode", ...usual), role("querynode", ...usual, line)];
@@ -38,7 +38,7 @@ test.each([
     { ...others, good, odd },
   ]) {
     const all = await found({ standalone: [], ...services });
-    expect(all.filter((one) => one.startsWith(finding))).toHaveLength(1);
+    expect(all.filter((one) => finding.test(one))).toHaveLength(1);
   }
 });
 
@@ -61,8 +61,8 @@ test.each([
 });
 
 test("a default of the chart still counts", async () => {
-  expect(await found(values("etcd: { persistence: { size: 3Gi } }"))).toContain(
-    "small-etcd-disk: etcd's 3Gi disk is smaller than its 4Gi storage quota",
+  expect(await found(values("etcd: { persistence: { size: 3Gi } }"))).toContainEqual(
+    expect.stringMatching(/^small-etcd-disk: .*3Gi.*4Gi/),
   );
 });
 

@@ -18,13 +18,14 @@ const lineOf = ({ severity, code, message, help }) =>
   `${severity}[${code}]: ${message}${help ? `\nhelp: ${help}` : ""}`;
 
 test.each(refusedAtUp)("Docker refuses %j", async (lines) => {
-  expect(await found("compose.yaml", fileWith(lines))).toMatchObject([
+  const findings = await found("compose.yaml", fileWith(lines));
+  expect(findings).toMatchObject([
     {
       code: "invalid-field",
       severity: /max_attempts|o: bind/.test(lines) ? "warning" : "error",
-      why: expect.stringMatching(/^The file will be accepted/),
     },
   ]);
+  expect(findings[0].why).toMatchSnapshot();
 });
 
 test.each(acceptedAtUp)("Docker starts %j", async (lines) => {

@@ -17,7 +17,12 @@ test("a finding of several files is shown once, with its other places", async ()
 
 test.each(["json", "sarif"])("%s has each of them", async (format) => {
   const { output } = await milvusc(["check", ".", "--format", format], { files });
-  expect(output.match(/the metrics port of \\"standalone\\" is open/g)).toHaveLength(3);
+  const report = JSON.parse(output);
+  const codes =
+    format === "json"
+      ? report.diagnostics.map(({ code }) => code)
+      : report.runs[0].results.map(({ ruleId }) => ruleId);
+  expect(codes.filter((code) => code === "exposed-metrics")).toHaveLength(3);
 });
 
 test("another chart gets one line for its values and templates, and its subchart one", async () => {

@@ -9,6 +9,7 @@ import {
   yamlOf,
 } from "../../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 const report = async (files) => (await milvusc(["check", "."], { files })).errors;
 const count = async (files, text) => (await report(files)).split(text).length - 1;
@@ -87,8 +88,7 @@ test.each([
     "compose.yaml": yamlOf({ kafka: [...kafkaWithDisk, `image: ${image}`], standalone }),
   });
   expect(/(\w+)\[incompatible-dependency/.exec(said)?.[1]).toBe(severity);
-  if (severity === "warning") expect(said).toContain("Kafka 4 with SCRAM");
-  if (severity === "note") expect(said).toContain("older than 4.0");
+  if (severity) expect(linesWith("[incompatible-dependency]", said)).toMatchSnapshot();
 });
 
 const parent = (repository = "https://zilliztech.github.io/milvus-helm", version = "5.0.19") =>
@@ -177,10 +177,7 @@ test("a field that may be new is not to be removed", async () => {
     "27, queryNode: { statefulSet: { enabled: true }, hibernation: 1 } }",
   );
   const said = await report({ "a.yaml": text });
-  expect(said.match(/field called "\w+"|keep the field/g)).toEqual([
-    'field called "hibernation"',
-    "keep the field",
-  ]);
+  expect(linesWith(/\[unknown-field\]|= help: .*field/, said)).toMatchSnapshot();
 });
 
 test.each([
@@ -198,7 +195,7 @@ test.each([
   async (tag, version, roles) => {
     const text = resource("mode: cluster", `components: { image: example.com:5000/db:${tag} }`);
     const findings = await report({ "a.yaml": text, ".milvusc.yaml": `milvus: ${version}\n` });
-    expect(/start the roles for Milvus (\d\.\d)/.exec(findings)?.[1]).toBe(roles);
+    expect(/why: .*operator.* Milvus (\d\.\d)/.exec(findings)?.[1]).toBe(roles);
   },
 );
 
@@ -212,7 +209,7 @@ test.each([
     "a.yaml": cluster.replace("name: search", "name: search, namespace: shop"),
     "b.yaml": `apiVersion: v1\nkind: Namespace\nmetadata: { name: ${name}, labels: ${labels} }\n`,
   };
-  expect(await count(files, "the operator's pods can't meet")).toBe(times);
+  expect((await report(files)).match(/^\w+\[.*"restricted"/gm) ?? []).toHaveLength(times);
 });
 
 test.each([
@@ -232,9 +229,7 @@ test.each([manifests(), resource("mode: standalone")])(
   "a kind in capitals is an error: %#",
   async (text) => {
     const shouted = text.replace(/(?<=kind: )\w+/, (kind) => kind.toUpperCase());
-    expect(await report({ "a.yaml": shouted })).toMatch(
-      /^error\[invalid-field\]: "kind" can't be/m,
-    );
+    expect(await report({ "a.yaml": shouted })).toMatch(/^error\[invalid-field\]: "kind" /m);
   },
 );
 

@@ -149,9 +149,8 @@ test.each([
   "rootCoord: { replicaCount: 1 }\nqueryNode: { resourcesPreset: small }",
 ])("another publisher's chart gets one note that says so: %s", async (text) => {
   const all = await check([{ name: "values.yaml", text }]);
-  expect(all.map(({ message }) => message)).toEqual([
-    expect.stringContaining("the official Milvus Helm chart"),
-  ]);
+  expect(all).toHaveLength(1);
+  expect(all[0].message).toMatchSnapshot();
 });
 
 test("an object that has its values elsewhere gets a note with the way on", async () => {

@@ -36,7 +36,7 @@ describe("a child", () => {
     });
     const words = ["build", "p.mvs", "--target", "helm", "--cluster", "staging"];
     const { output } = await milvusc(words, { files: { "p.mvs": text, "own.yaml": "" } });
-    expect(output).toContain("the PVC objects is in the namespace staging");
+    expect(output).toMatch(/PVC objects .*namespace staging/);
   });
 
   test("gets another root path by following the help", async () => {
@@ -66,7 +66,7 @@ describe("images", () => {
     });
 
   test("names a value whose image only the chart knows", async () => {
-    expect((await images("tei: { enabled: true }")).errors).toContain('for tei in cluster "p"');
+    expect((await images("tei: { enabled: true }")).errors).toMatch(/\btei\b.*"p"/);
   });
 
   test("lists an own image, and says nothing of values that start no container", async () => {

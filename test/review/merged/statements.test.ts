@@ -9,42 +9,33 @@ const rest = userFile("proxy.http.port: 8080");
 const variable = (name, value, role = "proxy") =>
   `${role}: { extraEnv: [{ name: ${name}, value: "${value}" }] }`;
 
-/** `error: SUBJECT is A / B «words»` */
-async function differences(parts) {
-  return (await findings("shadowed-statement", parts))
-    .replaceAll("[shadowed-statement]", ":")
-    .replaceAll(" in the cluster file, but", " /")
-    .replaceAll(" once your overrides are merged", "");
-}
+const differences = (parts) => findings("shadowed-statement", parts);
 
 describe("an error", () => {
   test.each([
     [
       { statements: 'authorization on; allow default-root-password "a test"', settings: login },
-      `authorization is on / off «${login}»`,
+      login,
     ],
     [
       { own: userFile("common.security.authorizationEnabled: true") },
-      "authorization is off / on «common.security.authorizationEnabled»",
+      "common.security.authorizationEnabled",
     ],
     [
       { statements: "tls off", own: rest + variable("COMMON_SECURITY_TLSMODE", 1) },
-      "TLS is off / server «COMMON_SECURITY_TLSMODE»",
+      "COMMON_SECURITY_TLSMODE",
     ],
-    [
-      { statements: s3, settings: "omit externalS3.useSSL true" },
-      "TLS for the connection to s3 is on / off «omit externalS3.useSSL true»",
-    ],
+    [{ statements: s3, settings: "omit externalS3.useSSL true" }, "omit externalS3.useSSL true"],
     [
       { settings: 'omit image.all.tag "v2.6.27"', own: "image: { all: { tag: v2.6.20 } }" },
-      "the Milvus version is 2.6.27 / 2.6.20 «v2.6.20»",
+      "v2.6.20",
     ],
     [
       {
         statements: "expose client off; authorization off",
         own: "service: { type: LoadBalancer }",
       },
-      "the Service type is ClusterIP / LoadBalancer «type»",
+      "type",
     ],
     [
       {
@@ -52,7 +43,7 @@ describe("an error", () => {
         settings: "ingress off",
         own: "ingress: { enabled: true }",
       },
-      "ingress.enabled is false / true «enabled»",
+      "enabled",
     ],
     [
       {
@@ -61,32 +52,30 @@ describe("an error", () => {
         settings: "ingress off",
         own: "spec: { components: { proxy: { ingress: { hosts: [a.example.com] } } } }",
       },
-      "the Ingress host is not set / [a.example.com] «hosts»",
+      "hosts",
     ],
     [
       { statements: s3, settings: "omit externalS3.bucketName data" },
-      'the bucket in the object store is "data" / not set «omit externalS3.bucketName data»',
+      "omit externalS3.bucketName data",
     ],
     [
       { statements: "storage kafka(3)", settings: "omit kafka.enabled true" },
-      /^error: the message queue is kafka \/ .* «omit kafka.enabled true»$/,
+      "omit kafka.enabled true",
     ],
-    [
-      { own: "queryNode: { extraEnv: [{ name: ETCD_ROOTPATH, value: other }] }" },
-      'etcd.rootPath is "by-dev" / "other" «ETCD_ROOTPATH»',
-    ],
+    [{ own: "queryNode: { extraEnv: [{ name: ETCD_ROOTPATH, value: other }] }" }, "ETCD_ROOTPATH"],
     [
       {
         statements: "storage etcd(3) { disk 20Gi }",
         settings: "omit etcd.persistence.enabled true",
         own: "etcd: { persistence: { enabled: false } }",
       },
-      /^error: the disk size for etcd is 20Gi \/ not set/,
+      "disk 20Gi",
     ],
-  ])("%j", async (parts, expected) => {
+  ])("%j", async (parts, place) => {
     const text = await differences(parts);
-    if (expected instanceof RegExp) expect(text).toMatch(expected);
-    else expect(text).toBe(`error: ${expected}`);
+    expect(text).toMatch(/^error\[.*$/);
+    expect(text).toContain(`«${place}»`);
+    expect(text).toMatchSnapshot();
   });
 
   test("is shown at the statement too", async () => {
@@ -117,19 +106,16 @@ describe("an error", () => {
       statements: 'config { kafka.saslPassword "made-up-too" }',
       own: variable("KAFKA_SASLPASSWORD", "made-up-for-a-test", "mixCoordinator"),
     });
-    expect(text).toMatch(/^error: .* \/ another password/m);
+    expect(text).toMatchSnapshot();
     expect(text).not.toContain("made-up");
   });
 });
 
 test.each([
-  [
-    { statements: "config { log.level warn }", own: variable("LOG_LEVEL", "error") },
-    'log.level is "warn" / "error" «LOG_LEVEL»',
-  ],
+  [{ statements: "config { log.level warn }", own: variable("LOG_LEVEL", "error") }, "LOG_LEVEL"],
   [
     { statements: "querynode x2", settings: "omit queryNode.replicas 2" },
-    "the replica count for querynode is 2 / 1 «omit queryNode.replicas 2»",
+    "omit queryNode.replicas 2",
   ],
   [
     {
@@ -137,10 +123,13 @@ test.each([
       settings: "omit queryNode.resources.limits.memory 8Gi",
       own: "queryNode: { resources: { limits: { memory: 4096Mi } } }",
     },
-    "the memory limit for querynode is 8Gi / 4Gi «4096Mi»",
+    "4096Mi",
   ],
-])("a warning: %j", async (parts, expected) => {
-  expect(await differences(parts)).toBe(`warning: ${expected}`);
+])("a warning: %j", async (parts, place) => {
+  const text = await differences(parts);
+  expect(text).toMatch(/^warning\[[^\n]*$/);
+  expect(text).toContain(`«${place}»`);
+  expect(text).toMatchSnapshot();
 });
 
 test.each([

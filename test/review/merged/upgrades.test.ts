@@ -1,6 +1,7 @@
 /** An upgrade gives the statements and own values of an obsolete role to its successor, or names them. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 async function planned(statements, own, settings = "", target = "helm") {
   const files = {
@@ -36,10 +37,7 @@ test("the data node gets the larger count and sizes", async () => {
     "",
   );
   expect(added).toContain("datanode x4 { cpu ..16; memory ..16Gi; variables { A a } }");
-  expect(notes).toContain(
-    "datanode takes over these settings from indexnode: the replica count and memory.",
-  );
-  expect(notes).toContain("weren't carried over to datanode: variables.");
+  expect(linesWith(/^(?=.*datanode)(?=.*indexnode)/, notes)).toMatchSnapshot();
 });
 
 const toleration = (key) => `{key: ${key}, operator: Exists, tolerationSeconds: 5}`;
@@ -54,7 +52,7 @@ test("the tolerations follow the pool, beside those for all roles", async () => 
   expect(added).toContain(
     `set dataNode.tolerations "[${toleration("all")}, ${toleration("pool")}]"`,
   );
-  expect(notes).toContain("weren't carried over to datanode: indexNode.profiling.");
+  expect(linesWith("indexNode.profiling", notes)).toMatchSnapshot();
 });
 
 test("the operator's data node gets them too", async () => {
@@ -67,7 +65,7 @@ test("a selector of the data node stays", async () => {
   const own = "indexNode: { nodeSelector: { pool: a } }\ndataNode: { nodeSelector: { pool: b } }";
   const { added, notes } = await planned("indexnode", own);
   expect(added.join()).not.toContain("nodeSelector");
-  expect(notes).toContain("weren't carried over to datanode: indexNode.nodeSelector.");
+  expect(linesWith("indexNode.nodeSelector", notes)).toMatchSnapshot();
 });
 
 test("an `omit` goes with what it held back", async () => {
@@ -78,5 +76,5 @@ test("an `omit` goes with what it held back", async () => {
 
 test("a key of user.yaml that the new version does not read is named", async () => {
   const own = "extraConfigFiles:\n  user.yaml: |\n    indexNode.enableDisk: true\n";
-  expect((await planned("", own)).notes).toMatch(/^In own\.yaml, .*indexNode\.enableDisk/m);
+  expect((await planned("", own)).notes).toMatch(/own\.yaml.*indexNode\.enableDisk/);
 });

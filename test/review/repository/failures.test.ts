@@ -108,7 +108,7 @@ test.each([
   for (const call of tool === "helm" ? [0, 1, 2, 3] : [0, 1]) {
     tools.write(`${tool}.left`, `${call}\n`);
     const said = await milvusc(...gate());
-    expect(said).toMatch(new RegExp(`^${exit} .*couldn't render .*: .${tool} \\w+. failed`, "s"));
+    expect(said).toMatch(new RegExp(`^${exit} .*\`${tool} \\w+\` failed`, "s"));
     expect(said).not.toContain("nothing changes");
   }
 });
@@ -118,8 +118,8 @@ test("a repository without Milvus passes, whatever mistakes its other files have
     "web/app.yaml": application.replace(/"shop.*/, "{ name }}]"),
   });
   write("README.md", "A note.");
-  expect(await milvusc(...gate())).toMatch(/^0 .*: no Milvus found\n$/);
-  expect(await milvusc(...gate("web"))).toMatch(/^2 .*found no deployment/);
+  expect(await milvusc(...gate())).toMatchSnapshot();
+  expect(await milvusc(...gate("web"))).toMatchSnapshot();
 });
 
 test("renders of different lengths are not stable", () => {
@@ -156,7 +156,9 @@ describe("what `git diff` does not show", () => {
     remove(`.git/objects/${id.slice(0, 2)}/${id.slice(2)}`);
     edit("milvus.yaml", "photos", "images");
     git("add", ".");
-    expect(await milvusc(...gate(path))).toMatch(/^1 milvusc: Git cannot read the old version/);
+    const said = await milvusc(...gate(path));
+    expect(said).toMatch(/^1 milvusc: Git /);
+    expect(said.replace(/\b[0-9a-f]{7,}\b/g, "HASH")).toMatchSnapshot();
   });
 
   test("a raised submodule that .gitmodules ignores", async () => {
@@ -166,7 +168,7 @@ describe("what `git diff` does not show", () => {
     });
     execSync("mkdir vendor", { cwd: top });
     git("update-index", "--add", "--cacheinfo", `160000,${"a".repeat(40)},vendor`);
-    expect(await milvusc(...gate())).toMatch(/^0 .*1 file not followed \(submodule vendor\)\n$/);
+    expect(await milvusc(...gate())).toMatchSnapshot();
   });
 
   test.each([
@@ -191,7 +193,7 @@ describe("what `git diff` does not show", () => {
       ".milvusc.yaml": "exclude: [b/]",
     });
     edit("b/milvus.yaml", "photos", "images");
-    expect(await milvusc(...gate())).toMatch(/^0 .*1 file not followed\n$/);
+    expect(await milvusc(...gate())).toMatchSnapshot();
   });
 });
 

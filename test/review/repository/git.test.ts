@@ -8,6 +8,7 @@ import { createNodeHost } from "../../../src/base/host/node.ts";
 import { run } from "../../../src/cli/run.ts";
 import { handWritten, standalone as S } from "../changes/support.ts";
 import { inVolumes } from "../import/files.ts";
+import { linesWith, warningsIn } from "../lines.ts";
 import { resource } from "./support.ts";
 
 const top = mkdtempSync(join(tmpdir(), "milvusc-git-"));
@@ -123,13 +124,13 @@ test("a file that CI lacks matters only if the cluster changes", async () => {
   write("shop/docker-compose.yml", text);
   expect(await diff("shop/docker-compose.yml")).toMatch(/^0 .*\nwarning: [^\n]*local.env/s);
   write("shop/docker-compose.yml", text.replace("{ ETCD", "{ MINIO_BUCKET_NAME: a-bucket, ETCD"));
-  expect(await diff("shop/docker-compose.yml")).toMatch(/^1 .*can't tell where/s);
+  expect(await diff("shop/docker-compose.yml")).toMatch(/^1 .*data at risk:?\n+[^\n]*local\.env/s);
 });
 
 test("an override file stands for its deployment", async () => {
   write("shop/compose.override.yaml", "services: { etcd: { volumes: [./other:/etcd] } }");
   expect(await diff("shop/compose.override.yaml")).toMatch(
-    /^1 .*stop using the folder "\S*volumes\/etcd"/s,
+    /^1 .*data at risk:?\n+[^\n]*"\S*volumes\/etcd"/s,
   );
 });
 
@@ -164,11 +165,13 @@ test("a branch is compared from where the checkout left it", async () => {
   git("checkout", "--quiet", "topic");
   write("c.mvs", `// a comment\n${S("milvus 2.5.27; storage rocksmq")}`);
   expect(await diff("c.mvs", "main")).toMatch(
-    /^0 Cluster "a" \(Compose\): nothing changes\nwarning: main has commits.*git:main:c.mvs/,
+    /^0 Cluster "a" \(Compose\): nothing changes\nwarning: main .*git:main:c.mvs/,
   );
   // A tag or a commit names what is deployed.
   const deployed = String(git("rev-parse", "main")).trim();
-  expect(await diff("c.mvs", deployed)).toMatch(/^1 .*from 2.6.27 to 2.5.27.*as if you reverted/s);
+  const said = await diff("c.mvs", deployed);
+  expect(said).toMatch(/^1 .*2\.6\.27[^\n]* 2\.5\.27/s);
+  expect(warningsIn(said.replaceAll(deployed, "HASH"))).toMatchSnapshot();
 });
 
 test.each([
@@ -180,9 +183,9 @@ test.each([
     write(file, broken);
     commit();
     write(file, good);
-    expect(await diff(file)).toMatch(
-      /^0 .*nothing changes\nwarning: .* has errors in HEAD, so it was compared with commit/,
-    );
+    const repaired = await diff(file);
+    expect(repaired).toMatch(/^0 .*nothing changes\nwarning: /);
+    expect(warningsIn(repaired.replace(/\b[0-9a-f]{7,}\b/g, "HASH"))).toMatchSnapshot();
     write(file, risky);
     expect(await diff(file)).toMatch(/^1 .*data at risk/);
   },
@@ -196,9 +199,13 @@ test.each([".", "far/away"])(
     commit();
     write(`${out}/.env`, "DATA=/mnt/big\n");
     write("c.mvs", S('target compose { data all env DAT "/srv/a" }'));
-    expect(await diff("c.mvs")).toMatch(/^1 Cluster "a".*data at risk.*will stop using/s);
+    expect(await diff("c.mvs")).toMatch(
+      /^1 Cluster "a".*data at risk:?\n+[^\n]*\{DATA:-\/srv\/a\}\/etcd/s,
+    );
     rmSync(join(cwd, out, ".env"));
-    expect(await diff("c.mvs")).toMatch(/^0 .*found no .env/s);
+    const said = await diff("c.mvs");
+    expect(said).toMatch(/^0 /);
+    expect(linesWith(".env", said)).toMatchSnapshot();
   },
 );
 
@@ -211,7 +218,7 @@ test("a program that moves with its output leaves relative folders behind", asyn
   expect(await diff("infra/c.mvs")).toMatch(/^0 Cluster "a" \(Compose\): nothing changes/);
   git("mv", "compose.yaml", "infra");
   for (const file of ["infra/c.mvs", "infra/compose.yaml"])
-    expect(await diff(file)).toMatch(/^1 .*stop using the folder "\.\/v\/etcd"/s);
+    expect(await diff(file)).toMatch(/^1 .*data at risk:?\n+[^\n]*"\.\/v\/etcd"/s);
 });
 
 test.each([
@@ -219,13 +226,13 @@ test.each([
     "a template sets it",
     "app/.env.example",
     "DIR=/mnt/big\n",
-    /^1 .*no longer depend on the environment variable DIR.*isn't in this checkout/s,
+    /^1 .*data at risk:?\n+[^\n]*\bDIR\b[^\n]*\.env /s,
   ],
   [
     "Git ignores .env",
     "app/.gitignore",
     ".env\n",
-    /^1 .*no longer depend on the environment variable DIR.*isn't in this checkout/s,
+    /^1 .*data at risk:?\n+[^\n]*\bDIR\b[^\n]*\.env /s,
   ],
   ["nothing hints at .env", "app/.env.example", "# DIR=.\n", /^0 /],
 ])("a renamed variable without .env, if %s", async (_, file, text, expected) => {
@@ -245,9 +252,7 @@ test("a new cluster on the folders of another is a warning", async () => {
   write("c.mvs", shop);
   commit();
   write("c.mvs", `${shop}\ncluster staging extends shop < expose client 19531 >`);
-  expect(await diff("c.mvs")).toContain(
-    'warning: cluster "shop" also uses the folder "/srv/milvus/etcd"',
-  );
+  expect(warningsIn(await diff("c.mvs"))).toMatchSnapshot();
   expect(await build("o")).toMatch(/^0 .*warning\[shared-data-folder\]/s);
 });
 
@@ -264,6 +269,11 @@ test("the commit of `import --in-place` passes, and is not told to move or find 
   expect(result).not.toContain("warning");
 });
 
+async function expectTakeover(): Promise<void> {
+  const said = await diff("mall");
+  expect(said).toMatch(/^0 /);
+  expect(warningsIn(said)).toMatchSnapshot();
+}
 test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
   "an imported program is compared with %s, which stays for the application",
   async (name) => {
@@ -271,7 +281,7 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
     commit();
     await milvusc("import", `mall/${name}`, "--out", "mall/cluster.mvs");
     const program = readFileSync(join(cwd, "mall/cluster.mvs"), "utf8");
-    expect(await diff("mall")).toMatch(/^0 .*takes over that deployment/s);
+    await expectTakeover();
 
     for (const edited of [
       program.replace(/(?:data minio|volume-options) .*/g, ""),
@@ -283,7 +293,9 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
 
     for (const block of ["target k8s { }", 'target compose { out "second"; project second }']) {
       write("mall/cluster.mvs", S(block, "mall"));
-      expect(await diff("mall")).toMatch(/^0 .*a new cluster\n/s);
+      const said = await diff("mall");
+      expect(said).toMatch(/^0 /);
+      expect(linesWith(/Cluster "mall"/, said)).toMatchSnapshot();
     }
   },
 );
@@ -304,7 +316,7 @@ test.each([
     commit();
     await milvusc("import", `mall/${name}`, "--out", "mall/cluster.mvs", ...flags);
     git("mv", `mall/${name}`, `mall/before-import.${name}`);
-    expect(await diff("mall")).toMatch(/^0 .*takes over that deployment/s);
+    await expectTakeover();
 
     write(
       "mall/cluster.mvs",

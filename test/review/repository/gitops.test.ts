@@ -10,6 +10,7 @@ import {
   programWith,
 } from "../../support/gitops.ts";
 import { createRepository } from "../../support/repository.ts";
+import { lastLineOf, linesWith } from "../lines.ts";
 import { expectCases, release, values } from "./support.ts";
 
 // Each test runs several commands, with Git.
@@ -76,7 +77,9 @@ describe.each(Object.entries(handWritten))(
       const { edit, review, milvusc, writeAll, commit } = await start();
       edit("cluster.mvs", "milvus;", `milvus; gitops ${tool}`);
       await milvusc("build");
-      expect(await milvusc("check", "--all", ".")).toContain("without the patches");
+      expect(
+        linesWith("[mismatched-release]", await milvusc("check", "--all", ".")),
+      ).toMatchSnapshot();
 
       writeAll(replacement);
       expect(await milvusc("diff", ".", "--against", "main", "--fail-on", "restart")).toMatch(
@@ -108,7 +111,7 @@ describe.each(Object.entries(handWritten))(
     });
 
     test("build does not advise apply", async () => {
-      expect((await start()).firstBuild).toMatch(/commit and push\n$/);
+      expect(lastLineOf((await start()).firstBuild)).toMatchSnapshot();
     });
   },
 );
@@ -192,7 +195,7 @@ test.each([
 
   edit(file, "5.0.19", "5.0.16");
   expect(await milvusc("check", "--all", ".")).toMatch(
-    new RegExp(`^1 .*the chart is set to 5.0.16 here.*${file}`, "s"),
+    new RegExp(`^1 .*\\[mismatched-release\\][^\\n]*5.0.16.*${file}`, "s"),
   );
 });
 
@@ -204,7 +207,9 @@ test("diff warns that the switch from `sources` restarts Pulsar", async () => {
   });
   writeAll({ ...replacement, "cluster.mvs": programWith("gitops argo-cd", "storage pulsar") });
   await milvusc("build");
-  expect(await milvusc("diff", ".", "--against", "main")).toContain("Pulsar will restart once");
+  expect(
+    linesWith(/warning: .*Pulsar/, await milvusc("diff", ".", "--against", "main")),
+  ).toMatchSnapshot();
 });
 
 test("Flux has no reason to upgrade the release at the switch", async () => {
@@ -231,16 +236,19 @@ test.each(["k8s", "helm", "operator"])(
     const { firstBuild, edit, milvusc } = await createProject({
       "cluster.mvs": programWith("gitops flux", "", target),
     });
-    expect(firstBuild).toMatch(/point Flux at the folder deploy\/prod.*commit and push\n$/s);
+    expect(linesWith(/Flux.*deploy\/prod/, firstBuild)).toMatchSnapshot();
+    expect(lastLineOf(firstBuild)).toMatchSnapshot();
 
     edit("cluster.mvs", "2.6.26", "2.6.27");
-    expect(await milvusc("build")).toMatch(/Next:\n {2}Then: +commit and push\n$/);
+    expect(await milvusc("build")).toContain(`Next:\n${lastLineOf(firstBuild)}\n`);
     edit(
       "cluster.mvs",
       "2.6.27",
       "2.6.27; storage minio { credentials generated secret prod-minio }",
     );
-    expect(await milvusc("build")).toMatch(/create secret generic prod-minio.*commit and push\n$/s);
+    const rebuilt = await milvusc("build");
+    expect(rebuilt).toContain("create secret generic prod-minio");
+    expect(lastLineOf(rebuilt)).toBe(lastLineOf(firstBuild));
   },
 );
 
@@ -265,10 +273,10 @@ test("after an edit of the series, build and upgrade name the way for GitOps", a
     "cluster.mvs": programWith("gitops argo-cd", "", "k8s"),
   });
   edit("cluster.mvs", "2.6.26", "3.0.6");
-  expect(await milvusc("build")).toContain("Before: merging isn't enough");
+  expect(linesWith("Before:", await milvusc("build"))).toMatchSnapshot();
 
   const refusal = await milvusc("upgrade", "--to", "3.0.6");
-  expect(refusal).toContain("revert the version change");
+  expect(linesWith("GitOps", refusal)).toMatchSnapshot();
   expect(refusal).not.toContain("milvusc apply");
 });
 
@@ -278,7 +286,7 @@ test("CI stops an edit after which Argo CD would find no chart", async () => {
     "application.yaml": application,
   });
   edit("cluster.mvs", "gitops argo-cd", "");
-  expect(await review()).toContain("no longer find the Helm chart");
+  expect(linesWith("Argo CD", await review())).toMatchSnapshot();
 });
 
 describe("a HelmRelease is replaced with the folder of its imported program", () => {
@@ -331,7 +339,7 @@ configMapGenerator: [{name: own, namespace: search, files: [values.yaml], option
       inline,
       "old",
       "",
-      /^1 .*data at risk.*(?:deletes the deployment's files|changing `resources`)/s,
+      /^1 .*data at risk.*(?:deployment's files|`resources`)/s,
     ],
   ])("%s", async (_, files, folder, installed, result) => {
     const { top, write, remove, commit, milvusc } = createRepository();

@@ -197,7 +197,7 @@ describe("a commit", () => {
     expect(await runHook("diff", {}, ...options)).toMatch(/^0 prod: opens access/);
 
     stage(["secret s3", "secret cert"]);
-    expect(await runHook("diff", {}, ...options)).toMatch(/^1 .*Secret "cert" must exist/s);
+    expect(await runHook("diff", {}, ...options)).toMatch(/^1 .*Secret "cert"/s);
   });
 
   test.each([
@@ -236,9 +236,9 @@ describe("the Action", () => {
     });
     expect(onPush("main", "1".repeat(40))).toEqual({
       isGood: false,
-      text: expect.stringContaining("has no commit"),
+      text: expect.stringContaining("1".repeat(40)),
     });
-    expect(onPush("main", nothing).text).toContain("compared nothing");
+    expect(onPush("main", nothing).text).toMatchSnapshot();
   });
 
   test("compares each push of another branch with the default one", () => {

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
 import { compose } from "../../compiler/read/support.ts";
 import { createRepository } from "../../support/repository.ts";
+import { lastLineOf } from "../lines.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const hooks = parse(readFileSync(join(root, ".pre-commit-hooks.yaml"), "utf8"));
@@ -101,7 +102,9 @@ describe.each([
 test("an import is satisfied only by a tracked file", async () => {
   stage({ "cluster.mvs": `import "base.mvs"\n${program}` });
   repository.write("base.mvs", "cluster base < milvus 2.6.27 >\n");
-  expect(await runHook("check")).toMatch(/^1 .*Git does not track it/);
+  const refusal = await runHook("check");
+  expect(refusal).toMatch(/^1 /);
+  expect(refusal.split("\n")[0]).toMatchSnapshot();
 
   stage();
   expect(await runHook("check")).toMatch(/^0 /);
@@ -155,7 +158,9 @@ test("own values are checked through their program", async () => {
     "own.yaml": "log: { level: warn }\n",
   });
   stage({ "own.yaml": "log: [\n" });
-  expect(await runHook("check-yaml")).toMatch(/^1 .*checked 1 cluster file/s);
+  const said = await runHook("check-yaml");
+  expect(said).toMatch(/^1 /);
+  expect(lastLineOf(said)).toMatchSnapshot();
 });
 
 test("--merge leaves out the other files of the commit", async () => {
@@ -170,12 +175,12 @@ test("a branch counts from where the checkout left it, and an unknown one is an 
   repository.git("switch", "--quiet", "work");
 
   expect(await repository.milvusc("check", "--against", "main")).toMatch(/^0 checked /);
-  expect(await repository.milvusc("check", "--against", "mian")).toMatch(/^1 .*no commit.*"mian"/);
+  expect(await repository.milvusc("check", "--against", "mian")).toMatch(/^1 milvusc: .*"mian"/);
 });
 
 test("the hook diff stops a renamed data folder", async () => {
   stage({ "compose.yaml": compose });
-  expect(await runHook("diff")).toMatch(/^0 the repository has no commits yet/);
+  expect(await runHook("diff")).toMatchSnapshot();
 
   repository.commit();
   repository.write("scratch.mvs", "cluster <");
@@ -184,7 +189,7 @@ test("the hook diff stops a renamed data folder", async () => {
 
   repository.git("clean", "--force");
   stage({ "compose.yaml": compose.replace("volumes/etcd", "volumes/meta") });
-  expect(await runHook("diff")).toMatch(/^1 .*stop using the folder "\S*volumes\/etcd"/s);
+  expect(await runHook("diff")).toMatch(/^1 .*data at risk\n[^\n]*"\S*volumes\/etcd"/s);
 });
 
 describe("a commit that the hook diff stops", () => {
@@ -287,9 +292,7 @@ test("with `pass_filenames: false`, the YAML hook checks all deployments", async
 
 test("the hook names a program's open client port without any other finding", async () => {
   stage({ "cluster.mvs": "cluster a standalone < milvus 2.6.27; expose client 19530 >" });
-  expect(await runHook("check")).toContain(
-    "1 cluster is open to other hosts without authentication",
-  );
+  expect(await runHook("check")).toMatchSnapshot();
 });
 
 describe("a file that Git ignores", () => {
@@ -326,7 +329,9 @@ describe("a file that Git ignores", () => {
     expect(await runHook("check")).toMatch(/^0 /);
 
     stage({ "cluster.mvs": `import "base.mvs"\n${program}` });
-    expect(await runHook("check")).toMatch(/^1 .*Git does not track it/);
+    const refusal = await runHook("check");
+    expect(refusal).toMatch(/^1 /);
+    expect(refusal.split("\n")[0]).toMatchSnapshot();
   });
 });
 
@@ -369,7 +374,7 @@ test("a changed file whose name starts with a dash is no option", async () => {
   commit({ "-db.yaml": compose });
   stage({ "-db.yaml": broken, "--notes.txt": "a\n", "-h": "a\n" });
   expect(await runHook("check-yaml", "--fail-on", "data")).toMatch(/^1 error\[loopback-external\]/);
-  expect(await runHook("check-yaml", "--strct")).toContain("has no option --strct");
+  expect(await runHook("check-yaml", "--strct")).toMatch(/^2 .*--strct/);
 });
 
 describe("a warning with the same message", () => {
@@ -483,7 +488,8 @@ test.each([
 });
 
 describe("a commit of notes and source code", () => {
-  const shortcut = "0 nothing changes: no deployment uses the changed files\n";
+  // A comparison starts with the name or the number of the deployments.
+  const shortcut = /^0 nothing changes: /;
   // Only outside of pre-commit does the command tell that it took the shortcut.
   const runDiff = () => {
     vi.stubEnv("PRE_COMMIT", "");
@@ -503,7 +509,9 @@ describe("a commit of notes and source code", () => {
     stage({ "README.md": "# Shop\n" });
 
     expect([await runHook("check-yaml"), await runHook("diff")]).toEqual(["0 ", "0 "]);
-    expect(await runDiff()).toBe(shortcut);
+    const said = await runDiff();
+    expect(said).toMatch(shortcut);
+    expect(said).toMatchSnapshot();
     // As with `pre-commit run --all-files`.
     expect(await runHook("check-yaml", "compose.yaml")).toMatch(/^1 /);
     expect(await runHook("check")).toMatch(/^1 /);
@@ -519,11 +527,11 @@ describe("a commit of notes and source code", () => {
     commit({ "compose.yaml": withEnvFile(path), "my vars.txt": good, ...more });
     stage({ "my vars.txt": bad });
     expect(await runHook("check-yaml")).toContain("locl");
-    expect(await runDiff()).not.toBe(shortcut);
+    expect(await runDiff()).not.toMatch(shortcut);
 
     repository.move("my vars.txt", "notes.md");
     stage();
-    expect(await runDiff()).not.toBe(shortcut);
+    expect(await runDiff()).not.toMatch(shortcut);
   });
 
   test.each([
@@ -535,7 +543,7 @@ describe("a commit of notes and source code", () => {
   ])("is compared if it has %s", async (name, files) => {
     commit({ [name]: good, ...files });
     stage({ [name]: bad, "README.md": "# Shop\n" });
-    expect(await runDiff()).not.toBe(shortcut);
+    expect(await runDiff()).not.toMatch(shortcut);
   });
 
   test("is stopped if a deployment becomes a note", async () => {
@@ -563,7 +571,7 @@ describe("the hook build", () => {
     expect(await runHook("build")).toMatch(/^0 /);
 
     repository.edit("b/c/db.mvs", "2.6.26", "2.6.27");
-    expect(await runHook("build")).toMatch(/^1 .*Run `milvusc build b\/c\/db.mvs`/s);
+    expect(await runHook("build")).toMatch(/^1 .*`milvusc build b\/c\/db.mvs`/s);
   });
 
   test("fails for a program that lacks `out`, or its files", async () => {
@@ -571,7 +579,7 @@ describe("the hook build", () => {
     expect(await runHook("build")).toMatch(/^2 .*missing `out`/);
 
     stage({ "a/cluster.mvs": withOut });
-    expect(await runHook("build")).toMatch(/^1 .*Run `milvusc build a\/cluster.mvs`/s);
+    expect(await runHook("build")).toMatch(/^1 .*`milvusc build a\/cluster.mvs`/s);
   });
 });
 

@@ -1,5 +1,6 @@
 /** Edits that reach Milvus through something that does not name it, each beside one that does not reach it. */
 import { describe, expect, test } from "vitest";
+import { warningsIn } from "../lines.ts";
 import { argo, chart, flux, workload } from "./own-chart.ts";
 import { diffOf, expectCases, release, resource, values } from "./support.ts";
 
@@ -64,26 +65,24 @@ const application = argo("db").replace(
 const set = `apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nspec:\n  generators: [{list: {elements: [{a: b}]}}]\n  syncPolicy: {applicationsSync: create-only}\n  template:\n${indented(argo("db"), 4)}`;
 
 test.each([
-  [release(), "interval: 10m", "upgrade: {remediation: {retries: 3}}", "roll back"],
-  [
-    release(),
-    "search}",
-    "search, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}",
-    "substitute` in",
-  ],
-  [application, "Prune=false", "", "deleted by a parent"],
+  [release(), "interval: 10m", "upgrade: {remediation: {retries: 3}}"],
+  [release(), "search}", "search, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}"],
+  [application, "Prune=false", ""],
   [
     application,
     "spec:",
     "spec:\n  syncPolicy: {managedNamespaceMetadata: {annotations: {argocd.argoproj.io/tracking-id: a}}}",
-    "delete the namespace",
   ],
-  [set, "create-only", "sync", "delete Applications"],
-])("a field of a tool that is not harmless (%#)", async (text, from, to, message) => {
-  expect(
-    (await diffOf({ "app.yaml": text, "db/milvus.yaml": resource }, { "app.yaml": [from, to] }))
-      .text,
-  ).toContain(message);
+  [set, "create-only", "sync"],
+])("a field of a tool that is not harmless (%#)", async (text, from, to) => {
+  const edited = await diffOf(
+    { "app.yaml": text, "db/milvus.yaml": resource },
+    { "app.yaml": [from, to] },
+  );
+  expect([
+    ...edited.changes.map(({ message }) => message),
+    ...warningsIn(edited.text),
+  ]).toMatchSnapshot();
 });
 
 describe("the file of a release", () => {

@@ -2,6 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { createRepository } from "../../support/repository.ts";
+import { linesWith } from "../lines.ts";
 import { release } from "./support.ts";
 
 // The first test loads three commands.
@@ -101,7 +102,9 @@ describe.each(["k8s", "helm"])("for %s", (target) => {
 test("an `allow` accepts no later change", async () => {
   const allow = 'allow other-milvus-line "upgraded"';
   await edit("k8s", allow, allow, "milvus 3.0.6");
-  expect(await diff()).toMatch(/^1 .*explain gitops.*only applied to an earlier change/s);
+  const said = await diff();
+  expect(said).toMatch(/^1 .*explain gitops/s);
+  expect(linesWith("`allow`", said)).toMatchSnapshot();
 });
 
 test("an `allow` accepts no other change", async () => {

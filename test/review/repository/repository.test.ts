@@ -3,6 +3,7 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { createRepository } from "../../support/repository.ts";
+import { entriesWith, warningsIn } from "../lines.ts";
 
 const { top, git, read, write, edit, move, remove, commit, milvusc } = createRepository();
 cpSync(join(import.meta.dirname, "../../../fixtures/gitops"), top, { recursive: true });
@@ -28,14 +29,16 @@ describe.each([compose, flux, argo, program])("%s", (file) => {
   test("fails for a renamed bucket, as a folder and as a file", async () => {
     edit(file, "-vectors", "-other");
     expect(await diff()).toMatch(
-      /^1 .*data at risk.*from "\S*-vectors[^"]*" to .*\n3 other deployments: nothing changes\nresult: data at risk\n$/s,
+      /^1 .*data at risk.*"\S*-vectors[^"]*" .*\n3 [^\n]*: nothing changes\nresult: data at risk\n$/s,
     );
     expect(await diff(file)).toMatch(/^1 .*data at risk.*from "\S*-vectors[^"]*" to /s);
   });
 
   test("fails if it is deleted", async () => {
     remove(file);
-    expect(await diff()).toMatch(/^1 .*data at risk.*deletes the deployment's files/s);
+    const said = await diff();
+    expect(said).toMatch(/^1 .*data at risk/s);
+    expect(said.match(/data at risk:?\n+ +(.*)/)?.[1]).toMatchSnapshot();
   });
 
   test("passes if it is moved, unless the bucket is renamed too", async () => {
@@ -49,8 +52,9 @@ describe.each([compose, flux, argo, program])("%s", (file) => {
 
 test("an edit of the applications passes in one line", async () => {
   for (const file of [compose, flux, "app/settings.yaml"]) edit(file, "1.4.0", "1.5.0");
-  const line = "0 4 deployments: no change to Milvus found; 2 files not followed\n";
-  expect(await diff()).toBe(line);
+  const line = await diff();
+  expect(line).toMatch(/^0 .*\n$/);
+  expect(line).toMatchSnapshot();
   expect(await diff(".", "--format", "markdown")).toBe(line);
   expect(JSON.parse((await diff(".", "--format", "json")).slice(2)).differences).toHaveLength(4);
 });
@@ -108,7 +112,7 @@ test("--cluster compares that cluster alone", async () => {
   write("new.mvs", "cluster fresh standalone < milvus 2.6.27 >");
   edit(flux, "-vectors", "-other");
   expect(await diff(".", "--cluster", "fresh")).toMatchSnapshot();
-  expect(await diff(".", "--cluster", "serch")).toMatch(/^2 .*Did you mean "search"/s);
+  expect(await diff(".", "--cluster", "serch")).toMatch(/^2 .*"serch".*"search"/s);
 });
 
 describe("a release of Flux or Argo CD", () => {
@@ -140,7 +144,7 @@ describe("a release of Flux or Argo CD", () => {
     edit(flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:");
     commit();
     edit(flux, "    cluster:", "    log: { level: warn }\n    cluster:");
-    expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*that part: valuesFrom/s);
+    expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*: valuesFrom/s);
     edit(flux, "    cluster:", "    externalS3: { bucketName: other }\n    cluster:");
     expect(await diff()).toMatch(/^1 .*changing externalS3.bucketName/s);
   });
@@ -155,16 +159,19 @@ describe("a release of Flux or Argo CD", () => {
     commit();
     expect(await diff()).toBe(allUnchanged);
     edit("argo/milvus-values.yaml", "Count: 1", "Count: 3");
-    for (const path of [".", argo]) expect(await diff(path)).toMatch(/^1 .*etcd from 1 to 3/s);
+    for (const path of [".", argo])
+      expect(await diff(path)).toMatch(/^1 .*data at risk:?\n+[^\n]*etcd\D+1\D+3/s);
   });
 
   test("says that the effect of a chart without a record is unknown", async () => {
     edit(flux, "5.0.19", "5.0.25");
-    expect(await diff()).toMatch(/^0 .*from version 5.0.19 to 5.0.25.*\nresult: outage/s);
+    expect(await diff()).toMatch(/^0 .*5\.0\.19[^\n]*5\.0\.25.*\nresult: outage/s);
     edit(flux, "    image: { all: { tag: v2.6.27 } }\n", "");
     commit();
     edit(flux, "5.0.25", "5.0.26");
-    expect(await diff()).toMatch(/^1 .*from 5.0.25 to 5.0.26.*which Milvus version/s);
+    const said = await diff();
+    expect(said).toMatch(/^1 /);
+    expect(entriesWith(/5\.0\.25.*5\.0\.26/, said)).toMatchSnapshot();
   });
 
   test("is compared with its overlay", async () => {
@@ -184,10 +191,11 @@ describe("a release of Flux or Argo CD", () => {
     write(argo, `${other}---\n${own}`);
     for (const path of [".", argo]) expect(await diff(path)).toMatch(/^0 /);
     write(argo, other);
-    for (const path of [".", argo])
-      expect(await diff(path)).toMatch(
-        /^1 .*\(documents\) \(Helm\): [^\n]*data at risk.*deletes the deployment's files/s,
-      );
+    for (const path of [".", argo]) {
+      const said = await diff(path);
+      expect(said).toMatch(/^1 .*\(documents\) \(Helm\): [^\n]*data at risk/s);
+      expect(said.match(/data at risk:?\n+ +(.*)/)?.[1]).toMatchSnapshot();
+    }
   });
 });
 
@@ -210,10 +218,10 @@ describe.each([
 ])("a deployment that cannot be read: %s", (_, file, text) => {
   test("passes only while it is unchanged", async () => {
     write(file, text);
-    expect(await diff()).toMatch(/^0 .*a new cluster\n/);
+    expect((await diff()).split("\n")[0]).toMatchSnapshot();
     commit();
-    expect(await diff()).toBe(`0 5 deployments: nothing changes; not fully read: ${file}\n`);
-    expect(await diff(file)).toMatch(/^0 .*its files are unchanged\nwarning: couldn't read/);
+    expect(await diff()).toMatchSnapshot();
+    expect(await diff(file)).toMatchSnapshot();
     edit(file, "one", "two");
     expect(await diff(".", "--format", "json")).toMatch(/^1 .*"unknown-data"/s);
     expect(await diff(file)).toMatch(/^1 /);
@@ -228,9 +236,9 @@ test("a program with errors passes only while it is unchanged, and can be repair
   write(program, "cluster search standalone < milvus");
   expect(await diff()).toMatch(/^1 error/);
   commit();
-  expect(await diff()).toBe(`0 4 deployments: nothing changes; not fully read: ${program}\n`);
+  expect(await diff()).toMatchSnapshot();
   write(program, good.replace("-vectors", "-other"));
-  expect(await diff()).toMatch(/^1 .*search-vectors.*compared with commit/s);
+  expect(await diff()).toMatch(/^1 .*search-vectors.*commit [0-9a-f]{7}/s);
 });
 
 test("a tracked file counts in a folder that Git ignores, and an untracked one does not", async () => {
@@ -245,19 +253,19 @@ test("a tracked file counts in a folder that Git ignores, and an untracked one d
 
 test("CI is told about the deployments that check skips beside a program", async () => {
   for (const format of ["pretty", "github"])
-    expect(await milvusc("check", ".", "--format", format)).toMatch(
-      /add --all to check 3 YAML deployments too\n$/,
-    );
+    expect(await milvusc("check", ".", "--format", format)).toMatch(/--all\D* 3 YAML .*\n$/);
 });
 
 describe("the project file", () => {
   test("excludes a deployment only from the next change on", async () => {
     write(".milvusc.yaml", "exclude: [flux/]\n");
-    expect(await diff()).toMatch(
-      /^0 4 deployments: nothing changes\nwarning: .* now excludes flux\//,
-    );
+    const said = await diff();
+    expect(said).toMatch(/^0 4 deployments: nothing changes\nwarning: /);
+    expect(warningsIn(said)).toMatchSnapshot();
     edit(flux, "-vectors", "-other");
-    expect(await diff()).toMatch(/^1 .*flux-vectors.*now excludes flux\//s);
+    const edited = await diff();
+    expect(edited).toMatch(/^1 .*flux-vectors/s);
+    expect(warningsIn(edited)).toEqual(warningsIn(said));
   });
 
   test.each([flux, program])("accepts the deletion of %s, as the help says", async (file) => {

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { createRepository } from "../../support/repository.ts";
 import { handWritten } from "../changes/support.ts";
+import { lastLineOf } from "../lines.ts";
 
 let repository: ReturnType<typeof createRepository>;
 beforeEach(() => {
@@ -11,7 +12,8 @@ afterEach(() => repository.remove("."));
 
 const diff = (ref: string) =>
   repository.milvusc("diff", ".", "--against", ref, "--fail-on", "data");
-const usedUp = /^1 .*already used for .*until commit \w{7}/s;
+/** The refusal names the commit that removed the `allow`. */
+const usedUp = /^1 .*`allow`[^\n]*commit [0-9a-f]{7}/s;
 
 const cluster = (name: string, bucket: string, reason?: string) =>
   `cluster ${name} standalone <\n  milvus 2.6.27\n  config { minio.bucketName ${bucket} }\n` +
@@ -94,5 +96,7 @@ test("a shallow clone says that it cannot tell", async () => {
   repository.commit();
   repository.write(".git/shallow", String(repository.git("rev-parse", "HEAD")));
   forms.statement("second", "copied");
-  expect(await diff("HEAD")).toMatch(/^0 .*not checked: whether the `allow` was already used/s);
+  const said = await diff("HEAD");
+  expect(said).toMatch(/^0 /);
+  expect(lastLineOf(said)).toMatchSnapshot();
 });

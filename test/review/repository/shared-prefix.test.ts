@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { linesWith } from "../lines.ts";
 import { compose, diffOf, expectCases, release } from "./support.ts";
 
 const on = (host, prefix = "shop") =>
@@ -38,7 +39,7 @@ describe.each(["minio", "minio.storage", "minio.storage.svc.cluster.local", "10.
 
 test("a shared prefix is not offered the allow for copied data", async () => {
   const { text } = await diffOf({ "prod/milvus.yaml": amazon }, { "eu/milvus.yaml": amazon });
-  expect(text).toContain("a different bucket");
+  expect(linesWith(/^ {4}.*bucket/, text)).toMatchSnapshot();
   expect(text).not.toContain("milvusc explain data-left-behind");
 });
 

@@ -1,5 +1,6 @@
 /** Small repositories in memory, and what `diff` says about an edit of them. */
 import { expect, test } from "vitest";
+import { titleOfUnchanged } from "../../../src/review/changes/render.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 
@@ -46,19 +47,19 @@ export type Case = [title: string, edits: Edits, result: string];
 
 export function expectCases(files: Files, cases: Case[]) {
   test.each(cases)("%s", async (_, edits, result) => {
-    const { exit, text, changes, classes } = await diffOf(files, edits);
+    const { exit, text, json, changes, classes } = await diffOf(files, edits);
     const isOk = ["silent", "counted", "named", "passes"].includes(result);
     expect(exit, text).toBe(isOk ? 0 : 1);
-    if (result === "silent")
-      expect(text.replace(/^warning: part of the deployment wasn't checked.*\n/m, "")).toMatch(
-        /^.*nothing changes.*\n$/,
-      );
-    if (result === "counted")
-      expect(text.replace(/^warning: part of the deployment wasn't checked.*\n/m, "")).toMatch(
-        /^.*no change to Milvus found; \d+ files? not followed.*\n$/,
-      );
+    const summary = text.replace(/^warning: part of the deployment wasn't checked.*\n/m, "");
+    if (result === "silent") expect(summary).toMatch(/^.*nothing changes.*\n$/);
+    if (result === "counted") {
+      expect(Object.values(classes)).toContain("not-followed");
+      expect(summary).toMatch(/^.*\n$/);
+      expect(summary).toContain(titleOfUnchanged(JSON.parse(json).files));
+    }
     if (result === "named") {
-      expect(text).toMatch(/changed, but not compared: /);
+      const named = Object.keys(classes).filter((path) => classes[path] === "perhaps-input");
+      expect(text).toContain(named[0]);
       expect(text).not.toContain("nothing changes");
       expect(Object.values(classes)).toContain("perhaps-input");
     }

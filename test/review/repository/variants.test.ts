@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { compose as faultless } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith, warningsIn } from "../lines.ts";
 import { compose, diffOf, expectCases } from "./support.ts";
 
 const prod = "docker-compose.prod.yml";
@@ -60,7 +61,7 @@ test("an edit of the base is reported and accepted once", async () => {
 
   const { changes, text } = await diffOf(files, edit);
   expect(changes.filter(({ code }) => code === "moved-volume")).toHaveLength(1);
-  expect(text).toContain(`${prod} (Compose): this has the same changes as new/docker-compose.yml`);
+  expect(linesWith(`${prod} (Compose)`, text)).toMatchSnapshot();
 
   const allow = "allow: [{code: data-left-behind, paths: docker-compose.yml, reason: copied}]";
   expect((await diffOf(files, { ...edit, ".milvusc.yaml": allow })).exit).toBe(0);
@@ -70,7 +71,8 @@ test("a new variant passes, and warns if its data is elsewhere", async () => {
   const added = (text) => diffOf({ "docker-compose.yml": compose }, { [prod]: text });
 
   const { exit, text } = await added(movesObjects);
-  expect([exit, text]).toEqual([0, expect.stringContaining("don't apply this file")]);
+  expect(exit).toBe(0);
+  expect(warningsIn(text)).toMatchSnapshot();
   expect((await added(services("milvus: {mem_limit: 9g}"))).text).not.toContain("warning");
 });
 
@@ -132,6 +134,6 @@ describe("import", () => {
   test("of the base names its variants", async () => {
     const { errors } = await milvusc(["import", "compose.yaml"], { files });
     expect(errors).toContain(`milvusc import compose.yaml ${prod}`);
-    expect((await milvusc(["import", prod], { files })).errors).not.toContain("wasn't imported");
+    expect(warningsIn((await milvusc(["import", prod], { files })).errors)).toEqual([]);
   });
 });
