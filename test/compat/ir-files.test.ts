@@ -69,25 +69,34 @@ describe.each(releases)("an edited IR of %s", (release) => {
 
   test.each([
     [
-      'no component "ghost"',
+      "an unknown component",
+      "to",
       '"ghost"',
       (one) => Object.assign((one.needs ?? one.connections)[0], { to: "ghost" }),
     ],
     [
-      'standalone has no endpoint "web"',
+      "an unknown endpoint",
+      "endpoint",
       '"web"',
       (one) => Object.assign(one.publications[0], { endpoint: "web" }),
     ],
-    ["is out of range", "70000", (one) => Object.assign(one.publications[0], { port: 70000 })],
     [
-      'unsupported Milvus version "9.0.0"',
+      "a port of 70000",
+      "port",
+      "70000",
+      (one) => Object.assign(one.publications[0], { port: 70000 }),
+    ],
+    [
+      "Milvus 9.0.0",
+      "milvusVersion",
       '"9.0.0"',
       (one) => Object.assign(one, { milvusVersion: "9.0.0" }),
     ],
-    ['expected one of kind "queue", found 0', '"dependencies"', (one) => one.dependencies.pop()],
-    ["mode: is missing", "{", (one) => delete one.mode],
+    ["a missing queue", "dependencies", '"dependencies"', (one) => one.dependencies.pop()],
+    ["a missing mode", "mode", "{", (one) => delete one.mode],
     [
-      "etcd, standalone",
+      "a cycle of waits",
+      "startDependencies",
       /"waits"|"startDependencies"/,
       (one) =>
         (one.waits ?? one.startDependencies).push({
@@ -96,11 +105,12 @@ describe.each(releases)("an edited IR of %s", (release) => {
           until: "ready",
         }),
     ],
-  ])("reports %s", async (message, words, edit) => {
+  ])("reports %s", async (_, field, words, edit) => {
     const found = await errorsAfter(edit);
-    expect(found).toMatchObject([
-      { code: "invalid-ir", message: expect.stringContaining(message) },
-    ]);
+    expect(found).toMatchObject([{ code: "invalid-ir" }]);
+    // The message is the same for every release, so one snapshot is enough.
+    expect(found[0].message).toContain(`/${field}: `);
+    if (release === releases[0]) expect(found[0].message).toMatchSnapshot();
     expect(textOfSpan(found[0].primary)).toMatch(words);
   });
 

@@ -97,9 +97,11 @@ test("the derived sizes pass `check` for memory and local disks on each target",
       workloads.every(isKnownToTool) ||
       drawn.config.includes("vectorIndex") ||
       drawn.version < "2.6";
-    const isAboutClaim = ({ message, severity, fixes }) =>
+    const isAboutClaim = ({ code, params, variant, severity, fixes }) =>
       keepsClaim &&
-      /^standalone has .* of disk/.test(message) &&
+      code === "workload-exceeds-memory" &&
+      ["disk", "mapped"].includes(variant) &&
+      params.role === "standalone" &&
       severity === "warning" &&
       fixes.length === 1;
     const findings = diagnostics.filter(

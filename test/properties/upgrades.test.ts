@@ -90,7 +90,7 @@ function checkPlans(text: string, target: Target, files: Readonly<Record<string,
     }
     if ("reason" in stops) {
       // The plan stops if other clusters extend the same parent: a change for one cluster would also change the others.
-      expect(stops.reason).toContain("would also change");
+      expect(stops.reason).toMatch(/cluster "[^"]+".* cluster "[^"]+"$/);
       continue;
     }
     checkStops(stops, target);

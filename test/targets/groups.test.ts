@@ -139,13 +139,13 @@ test("the chart gets groups that are alike, and refuses others", () => {
     name: label,
     value: "cold",
   });
-  for (const [body, message] of [
-    [group("a") + group("b", "x2"), /same replicas/],
-    [`${alike} target k8s { place querynode-a { tolerate "x" } }`, /same tolerations/],
-    [`${alike} target helm { chart 5.0.4 }`, /deploy .*querynode-b .* querynode-a$/],
-    [`${alike} querynode`, /deploy .*querynode-a .* querynode$/],
+  for (const body of [
+    group("a") + group("b", "x2"),
+    `${alike} target k8s { place querynode-a { tolerate "x" } }`,
+    `${alike} target helm { chart 5.0.4 }`,
+    `${alike} querynode`,
   ])
-    expect(errors("helm", body), body).toContainEqual(expect.stringMatching(message));
+    expect(errors("helm", body)).toMatchSnapshot();
 });
 
 test.each([
@@ -201,7 +201,7 @@ test.each(["compose", "k8s", "operator", "helm"])("diff knows groups: %s", async
   expect(codes(restarts)).toEqual(target === "helm" ? ["rolling-restart"] : []);
 
   const removed = await changes(two, alike("a", "default;"));
-  expect(JSON.stringify(removed)).toContain("Load them into another group first");
+  expect([...new Set(removed.flatMap(({ why }) => why ?? []))]).toMatchSnapshot();
   expect(await changes(two, `${alike("a")} ${alike("b", "default;")}`)).toContainEqual(
     expect.objectContaining({
       code: "moved-collections",

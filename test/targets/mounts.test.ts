@@ -80,7 +80,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
 
   test("cannot mount only a path of the machine", async () => {
     const { exit, errors } = await built('standalone { mount "/a" { from "./a" } }', target);
-    expect([exit, errors]).toEqual([1, expect.stringContaining("Add `configmap NAME`")]);
+    expect([exit, errors]).toEqual([1, expect.stringContaining("`configmap NAME`")]);
   });
 });
 

@@ -173,7 +173,9 @@ test.each([
     const addresses = `{ address east "http://${host}:1"; address west "http://${host}:2" }`;
     const text = east(block("one"), "distributed") + west(block("two"), addresses);
     const found = await check([{ name: "a.mvs", text }]);
-    const closed = found.filter(({ message }) => /no Service\b/.test(message));
+    const closed = found.filter(
+      ({ code, variant }) => code === "fragile-standby" && variant === "service",
+    );
     expect(closed.map(({ severity }) => severity)).toEqual(Array(count).fill("warning"));
   },
 );

@@ -1,6 +1,7 @@
 /** `stop-timeout` and Milvus' own `gracefulStopTimeout`, from the program to each target and back. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { linesWith } from "../review/lines.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const program = (body) => `cluster p distributed < milvus 2.6.27; ${body} >`;
@@ -66,7 +67,7 @@ test("explain shows the variable that sets Milvus' own timeout", async () => {
 
 test("Helm's header patches each role to its own time", async () => {
   const { errors, files } = await built("querynode { stop-timeout 20m }", "helm");
-  expect(errors).toMatch(/^note.*grace period of Milvus/m);
+  expect(linesWith(/^note/, errors)).toMatchSnapshot();
   expect(files["values.yaml"]).toMatch(/patch deployment p-milvus-querynode -p .*:1200}/);
   expect(files["values.yaml"]).toMatch(/patch deployment .*p-milvus-proxy.* -p .*:60}/);
 });

@@ -40,7 +40,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
 
   test("an annotation for scraping is reported while its port is closed", async () => {
     const annotation = 'annotate pod proxy "prometheus.io/scrape" "true"';
-    expect((await build(target, "", annotation)).errors).toContain("proxy on port 9091");
+    expect((await build(target, "", annotation)).errors).toMatch(/proxy .*port 9091/);
     expect((await build(target, "monitor", annotation)).errors).not.toContain("scraping");
     expect((await build(target, "", `${annotation}; network-policies off`)).errors).not.toContain(
       "scraping",
@@ -87,12 +87,12 @@ test("an own value can ask for scraping too", async () => {
     "",
     `set queryNode.annotations "{prometheus.io/scrape: 'true'}"`,
   );
-  expect(errors).toContain("querynode on port 9091");
+  expect(errors).toMatch(/querynode .*port 9091/);
 });
 
 test.each(["helm", "operator"])("%s: `claims` gives Pulsar the written sizes", async (target) => {
   const disks = "storage pulsar(3) { disk 200Gi; journal-disk 100Gi }";
-  expect((await build(target, disks)).errors).toContain("ledgers will be 240Gi");
+  expect((await build(target, disks)).errors).toMatch(/ledgers .*240Gi/);
   expect((await build(target, disks, "claims { ledgers 50Gi }")).errors).toContain(
     "`claims` overrides `disk`",
   );

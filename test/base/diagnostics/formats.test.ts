@@ -85,10 +85,9 @@ test("other programs get 10,000 diagnostics, and the number of the rest", () => 
   expect(json.omitted).toBe(20);
   const [run] = JSON.parse(renderSarif(all, [], "1.2.3")).runs;
   expect(run.results).toHaveLength(10_000);
-  expect(run.invocations[0].toolExecutionNotifications[0].message.text).toBe(
-    "20 more are not shown",
-  );
-  expect(renderGithub(all)).toMatch(/\n::notice::20 more are not shown\n$/);
+  const rest = run.invocations[0].toolExecutionNotifications[0].message.text;
+  expect(rest).toMatchSnapshot();
+  expect(renderGithub(all).endsWith(`\n::notice::${rest}\n`)).toBe(true);
 });
 
 test("GitHub's commands are escaped", () => {

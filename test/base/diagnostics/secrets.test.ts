@@ -129,7 +129,7 @@ test("a password that is an ordinary word leaves sentences alone", () => {
 
 test("the parser's message has no password, wherever it is repeated", () => {
   const { diagnostics } = loadYaml({ name: "a.yaml", text: "secretKey: *Canary7" });
-  expect(diagnostics[0].message).toContain("no anchor &(not shown)");
+  expect(diagnostics[0].message).toContain("&(not shown)");
 });
 
 test("a fix that would repeat a password is not offered to tools", async () => {

@@ -138,7 +138,7 @@ describe("Attu", () => {
     expect(component("attu").secretFiles).toEqual([
       { secret: "s", key: "tls.crt", path: variables("attu").NODE_EXTRA_CA_CERTS },
     ]);
-    expect(secrets[0].purpose).toContain("valid for db");
+    expect(secrets[0].purpose).toMatchSnapshot();
   });
 });
 
@@ -173,7 +173,7 @@ describe("a backup", () => {
 
   test("says which name the certificate needs", () => {
     const { secrets } = distributed(`tls server { certificate secret a }; ${backupTo()}`);
-    expect(secrets[0].purpose).toMatch(/host name of proxy, or an alias/);
+    expect(secrets[0].purpose).toMatchSnapshot();
   });
 });
 

@@ -81,17 +81,18 @@ describe("the retention", () => {
     "on %s with `%s`: destroy warns %s, the next apply %s",
     async (target, statements, before, after) => {
       const world = new World(program(target, statements));
-      expect((await world.apply()).said).not.toContain("without a flush");
+      const keepsMessages = /`variables \{ \w+ "-1" \}`/;
+      expect((await world.apply()).said).not.toMatch(keepsMessages);
 
       const name = target === "helm" ? "data-shop-etcd-0" : "data-etcd-0";
       world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name }, spec: {} });
 
       const destroyed = await world.destroy(["--yes"]);
-      expect(destroyed.said.includes("flush each collection"), destroyed.said).toBe(before);
+      expect(destroyed.said.includes("milvusc explain stopping"), destroyed.said).toBe(before);
       // The mock of Helm keeps its history.
       world.helm.history = [];
       const started = await world.apply();
-      expect(started.said.includes("without a flush"), started.said).toBe(after);
+      expect(keepsMessages.test(started.said), started.said).toBe(after);
     },
   );
 });

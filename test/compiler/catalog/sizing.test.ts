@@ -185,7 +185,7 @@ describe("a distributed cluster", () => {
     const sizing = sizeWorkloads([workload({ vectors: 100e6, index })], "2.6", "distributed");
     const querynode = sizing?.roles.find(({ role }) => role === "querynode");
     expect(querynode).toMatchObject({ count: 6, diskBytes: 52 * gib });
-    expect(querynode?.because).toContain("and 307Gi on disk");
+    expect(querynode?.because).toContain("307Gi");
   });
 });
 

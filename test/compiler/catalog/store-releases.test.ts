@@ -16,16 +16,16 @@ const change = (product, from, to, members = 1) => ({
 const [files, erasure] = ["RELEASE.2022-03-17T06-34-49Z", "RELEASE.2024-12-18T13-15-44Z"];
 
 test.each([
-  ["etcd", "v3.5.25", "v3.7.1", /minor version/],
-  ["etcd", "3.3.8-r1", "v3.5.25", /minor version/],
-  ["etcd", "v3.6.5", "v3.5.25", /older version/],
-  ["minio", erasure, "RELEASE.2024-05-28T17-19-04Z", /older version/],
-  ["minio", files, erasure, /file system format/],
-  ["minio", files, "latest", /file system format/],
-  ["kafka", "3.1.0-debian-10-r52", "4.0.1", /ZooKeeper/],
-  ["pulsar", "3.0.7", "2.9.5", /older version/],
-])("%s %s cannot be followed by %s", (product, from, to, why) => {
-  expect(riskOfImageChange(change(product, from, to))?.why).toMatch(why);
+  ["etcd", "v3.5.25", "v3.7.1"],
+  ["etcd", "3.3.8-r1", "v3.5.25"],
+  ["etcd", "v3.6.5", "v3.5.25"],
+  ["minio", erasure, "RELEASE.2024-05-28T17-19-04Z"],
+  ["minio", files, erasure],
+  ["minio", files, "latest"],
+  ["kafka", "3.1.0-debian-10-r52", "4.0.1"],
+  ["pulsar", "3.0.7", "2.9.5"],
+])("%s %s cannot be followed by %s", (product, from, to) => {
+  expect(riskOfImageChange(change(product, from, to))?.why).toMatchSnapshot();
   expect(canFollow(change(product, from, to))).toBe(false);
 });
 

@@ -139,15 +139,17 @@ describe("Woodpecker", () => {
     async (target) => {
       const output = (queue) =>
         built(`milvus 3.0.6; storage ${queue}, minio { ${keys} }`, target, "distributed");
-      expect(await output("woodpecker(3)")).toMatch(/password for minio.*Woodpecker requires/);
-      expect(await output("woodpecker")).not.toContain("Woodpecker requires");
+      expect(await output("woodpecker(3)")).toMatch(
+        new RegExp(`minio.*Woodpecker.*${plainPassword.advice}`),
+      );
+      expect(await output("woodpecker")).not.toContain(plainPassword.advice);
     },
   );
 
   test("a password from the environment gets the same advice", async () => {
     const login = "credentials { access-key env U; secret-key env P }";
     const body = `milvus 3.0.6; storage woodpecker(3), minio { ${login} }`;
-    expect(await built(body, "compose", "distributed")).toContain("Woodpecker requires");
+    expect(await built(body, "compose", "distributed")).toContain(plainPassword.advice);
   });
 });
 
@@ -190,24 +192,21 @@ describe("monitoring", () => {
 });
 
 describe("Attu 3", () => {
+  const advice = "ATTU_ADMIN_USER and ATTU_ADMIN_PASSWORD";
   const admin = 'variables { ATTU_ADMIN_USER admin; ATTU_ADMIN_PASSWORD secret attu "password" }';
 
   test.each(["compose", "k8s"])(
     "--target %s says who becomes its administrator",
     async (target) => {
-      expect(await built("milvus 3.0.6; attu", target)).toContain("becomes its administrator");
-      expect(await built(`milvus 3.0.6; attu { ${admin} }`, target)).not.toContain(
-        "becomes its administrator",
-      );
-      expect(await built("milvus 2.6.27; attu", target)).not.toContain("becomes its administrator");
+      expect(await built("milvus 3.0.6; attu", target)).toContain(advice);
+      expect(await built(`milvus 3.0.6; attu { ${admin} }`, target)).not.toContain(advice);
+      expect(await built("milvus 2.6.27; attu", target)).not.toContain(advice);
     },
   );
 
   test("an open port says so too", () => {
     const { diagnostics } = standalone("attu; expose attu 3000", "3.0.6");
-    expect(JSON.stringify(diagnostics.map(({ primary, ...rest }) => rest))).toContain(
-      "becomes its administrator",
-    );
+    expect(JSON.stringify(diagnostics.map(({ primary, ...rest }) => rest))).toContain(advice);
   });
 });
 

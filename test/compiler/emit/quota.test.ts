@@ -10,6 +10,6 @@ test.each(quotaPrograms)("the header has the quota that the manifests need: %#",
   expect(statedQuota(text)).toEqual(
     neededQuota(k8s.emit(resolved, "stream")[0].documents.map(plain)),
   );
-  expect(text).toMatch(/^# Size: .*\n# +With autoscaling, up to /m);
+  expect(text.match(/^# Size: .*\n(.*)/m)?.[1]).toMatchSnapshot();
   expect(text).toMatch(/LimitRange.*: .*proxy/);
 });

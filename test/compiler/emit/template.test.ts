@@ -13,10 +13,9 @@ test("values are escaped, text is not, and code leaves no empty lines", () => {
 });
 
 test("a misspelt property throws", () => {
-  expect(() => renderTemplate("<%= it.nme %>", { name: "a" }, shout)).toThrow(
-    "a value of type undefined",
-  );
-  expect(() => renderTemplate("<%= it.name %>", { name: {} }, shout)).toThrow(
-    "a value of type object",
-  );
+  for (const [template, name] of [
+    ["<%= it.nme %>", "a"],
+    ["<%= it.name %>", {}],
+  ] as const)
+    expect(() => renderTemplate(template, { name }, shout)).toThrowErrorMatchingSnapshot();
 });

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { check, diff } from "../../../src/index.ts";
 import { objectsIn } from "../../oracles/charts/render.ts";
+import { linesWith } from "../../review/lines.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const program = (body) =>
@@ -73,9 +74,9 @@ describe("clients", () => {
     const body = `${loopback}; attu; expose attu 127.0.0.1:3000
       target k8s { clients namespace shop { to client }; clients namespace admin { to attu } }`;
     expect([await admitted(body), await admitted(body, 3000)]).toEqual([["shop"], ["admin"]]);
-    expect((await run(body, "build --target compose")).output).toMatch(
-      /^# Access: .*only from this machine,/m,
-    );
+    expect(
+      linesWith("# Access:", (await run(body, "build --target compose")).output),
+    ).toMatchSnapshot();
   });
 });
 
@@ -85,48 +86,36 @@ test("`monitor` admits another scraper in place of Prometheus", async () => {
 });
 
 test.each([
-  ["target k8s { clients namespace a { to cilent } }", /^warning: `to` .*cilent/],
-  [
-    "expose minio 127.0.0.1:9000; target k8s { clients namespace a { to minio } }",
-    /^warning: client is exposed, but no/,
-  ],
-  ["target k8s { clients all; clients namespace a }", /^error: .*clients/],
-  ['target k8s { clients { address "10.0.0.5/8" } }', /^error: .*10.0.0.5/],
-  [
-    "expose etcd 2379; target k8s { clients namespace shop }",
-    /^warning: etcd is open to the namespace shop/,
-  ],
+  ["target k8s { clients namespace a { to cilent } }", "warning"],
+  ["expose minio 127.0.0.1:9000; target k8s { clients namespace a { to minio } }", "warning"],
+  ["target k8s { clients all; clients namespace a }", "error"],
+  ['target k8s { clients { address "10.0.0.5/8" } }', "error"],
+  ["expose etcd 2379; target k8s { clients namespace shop }", "warning"],
   [
     "storage minio { credentials secret s }; expose minio 9000; target k8s { clients namespace shop }",
-    /^note: minio is open to the namespace shop$/,
+    "note",
   ],
-  [`${metricsOnly}; expose standalone.metrics 9091`, /^note: the metrics port/],
+  [`${metricsOnly}; expose standalone.metrics 9091`, "note"],
   [
     "target operator { set spec.dependencies.etcd.inCluster.values.networkPolicy.enabled true }",
-    /^warning: .* opens etcd to every pod/,
+    "warning",
   ],
-  [
-    "storage kafka; target helm { set kafka.zookeeper.networkPolicy.enabled true }",
-    /^warning: .* opens kafka to every pod/,
-  ],
-  [
-    'target compose { join "apps" { members minio; ports client } }',
-    /^warning: `ports client` .*standalone/,
-  ],
-  ["target compose { network frontend { ports client } }", /^error: `ports client` .*"frontend"/],
-  ['external etcd "[2001:db8::1]:2379"; target compose { }', /^warning: .* IPv6/],
-  ["expose client 19530 and [::]:19530", /^error: host port 19530 is published twice/],
-  ['standalone { variables { PROXY_HTTP_PORT "9091" } }', /^error: .*REST.* 9091/],
-  ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', /^warning: .*REST.* 9091/],
+  ["storage kafka; target helm { set kafka.zookeeper.networkPolicy.enabled true }", "warning"],
+  ['target compose { join "apps" { members minio; ports client } }', "warning"],
+  ["target compose { network frontend { ports client } }", "error"],
+  ['external etcd "[2001:db8::1]:2379"; target compose { }', "warning"],
+  ["expose client 19530 and [::]:19530", "error"],
+  ['standalone { variables { PROXY_HTTP_PORT "9091" } }', "error"],
+  ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', "warning"],
   [
     "cluster prod distributed < milvus 2.6.27; storage kafka; expose proxy.metrics 127.0.0.1:9091; target k8s { } >",
-    /^note: .*web UI.* kafka/,
+    "note",
   ],
-])("one finding: %s", async (body, expected) => {
-  const shown = (await findings(body)).filter(
-    (text) => !text.startsWith("note") || expected.test(text),
-  );
-  expect(shown).toEqual([expect.stringMatching(expected)]);
+])("one finding: %s", async (body, severity) => {
+  const all = await findings(body);
+  const serious = all.filter((text) => !text.startsWith("note"));
+  expect(serious.map((text) => text.split(":")[0])).toEqual(severity === "note" ? [] : [severity]);
+  expect(severity === "note" ? all : serious).toMatchSnapshot();
 });
 
 test.each([

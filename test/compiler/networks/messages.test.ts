@@ -1,6 +1,7 @@
 /** What milvusc says about open and blocked connections, where the judges of reach.test.ts do not look. */
 import { describe, expect, test } from "vitest";
 import { objectsIn } from "../../oracles/charts/render.ts";
+import { linesWith } from "../../review/lines.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const program = (body: string, mode = "standalone") =>
@@ -131,7 +132,7 @@ describe("who can connect", () => {
       "compose.override.yaml": 'services: { standalone: { ports: ["19530:19530"] } }',
     };
     const { errors } = await run("expose client off", "build --target compose --out .", files);
-    expect(errors).toContain("Connect:  from any host, without authentication");
+    expect(linesWith("Connect:", errors)).toMatchSnapshot();
   });
 
   test("an application that includes the cluster is in the graph", async () => {
@@ -144,14 +145,13 @@ describe("who can connect", () => {
       "graph --target compose",
       files,
     );
-    expect(output).toContain("; application services: shop");
+    expect(linesWith(/\bshop\b/, output)).toMatchSnapshot();
   });
 });
 
 test("graph says what the target does not enforce", async () => {
   const { output } = await run("target helm { network-policies off }", "graph --target helm");
-  expect(output).toContain("Start order (not enforced: helm");
-  expect(output).toMatch(/any address -> .*etcd.*, all ports/);
+  expect(linesWith(/\bhelm\b|-> .*etcd.*ports/, output)).toMatchSnapshot();
   expect(output).toContain("etcd – minio");
 });
 

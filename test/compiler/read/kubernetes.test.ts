@@ -16,7 +16,9 @@ test.each([
   ],
   ["Secret all", manifests.replace(/env: .*/, "envFrom: [{ secretRef: { name: all } }]")],
 ])("manifests: without %s the stores are unknown", async (name, text) => {
-  expect((await storesIn(text))[0]).toBe(`unknown: ${name} is not in the files`);
+  const [first] = await storesIn(text);
+  expect(first).toMatch(new RegExp(`^unknown: ${name} `));
+  expect(first).toMatchSnapshot();
 });
 
 const standalone = "USER-SUPPLIED VALUES:\ncluster: { enabled: no }\nminio: { mode: standalone }\n";

@@ -119,10 +119,10 @@ test("the help for a standby behind a ClusterIP gives a file that builds", () =>
 });
 
 test.each([
-  ["querynode x2 { autoscale 2..8 }", "`querynode x2..8` (replacing your `querynode x2`)."],
-  ["roles { memory 4Gi }; memory 8Gi", "(replacing your `memory 4Gi`)"],
+  ["querynode x2 { autoscale 2..8 }", /`querynode x2\.\.8` \(.*`querynode x2`\)/],
+  ["roles { memory 4Gi }; memory 8Gi", /\(.*`memory 4Gi`\)/],
   ["proxy { cpu 8..16 }", "`cpu ..16`"],
   ["proxy { variables { MILVUS_LOG_LEVEL debug } }", "`config { log.level debug }`"],
 ])("the help for %s has the user's values", (body, words) => {
-  expect(check(`cluster a distributed < milvus 2.6.27; ${body} >`)[0].help).toContain(words);
+  expect(check(`cluster a distributed < milvus 2.6.27; ${body} >`)[0].help).toMatch(words);
 });

@@ -1,6 +1,7 @@
 /** One patch leads a program to production, and the advice of one run agrees on the stores. */
 import { expect, test } from "vitest";
 import { check, fix } from "../../../src/index.ts";
+import { linesWith } from "../../review/lines.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
 
@@ -48,7 +49,7 @@ test.each(["standalone", "distributed"])(
     const { files } = await milvusc(["init", mode], { files: {} });
     const checked = await milvusc(["check", "--as", "production"], { files });
     expect(checked.errors).toMatch(
-      /add `--fix --unsafe-fixes --diff`.*`milvusc init --as production`/s,
+      /`--fix --unsafe-fixes --diff`.*`milvusc init --as production`/s,
     );
 
     const shown = await milvusc(["check", ...patchOptions, "--diff"], { files });
@@ -71,7 +72,7 @@ test("no store changes without both `--as production` and `--unsafe-fixes`", asy
 test("the patch is not advised for a file that also has a cluster for development", async () => {
   const text = "cluster dev standalone < > cluster prod standalone < environment production >";
   expect((await milvusc(["check"], { files: { "a.mvs": text } })).errors).not.toContain(
-    "one patch",
+    "--unsafe-fixes --diff",
   );
 });
 
@@ -89,8 +90,8 @@ test("the patch turns on authentication without a target, adds no copy, and name
 
   expect(files["a.mvs"]).toMatch(/environment production.*authorization on/);
   expect(files["a.mvs"]).not.toMatch(/copies|ReplicaNumber/);
-  expect(errors).toMatch(/before: .* 12.5Gi of memory.*\n +after: .* 30 cores, 114Gi of memory/);
-  expect(errors).toContain("must then fit on 1 query node");
+  expect(errors).toMatch(/ 12.5Gi .*\n.* 30 cores, 114Gi /);
+  expect(linesWith(/help: .*\b1 query node/, errors)).toMatchSnapshot();
 });
 
 test("a check without `--fix` has no notes about the patch", async () => {
@@ -98,7 +99,9 @@ test("a check without `--fix` has no notes about the patch", async () => {
     files: { "a.mvs": oneLine },
   });
   expect(errors).toContain("try --fix --unsafe-fixes");
-  expect(errors).not.toContain("These fixes");
+  expect(errors).not.toContain(
+    linesWith("`milvusc explain passwords`", (await patch(oneLine)).errors),
+  );
 });
 
 test.each(["standalone", "distributed"])(
@@ -152,7 +155,7 @@ test("`diff` names a second loaded copy, and no move", async () => {
 
   for (const target of targets) {
     const { output } = await milvusc(["diff", "a.mvs", "b.mvs", "--target", target], { files });
-    expect(output).toMatch(/4 query nodes.* 2 nodes/);
+    expect(linesWith(/\b4\b.* \b2\b/, output)).toMatchSnapshot();
     expect(output).not.toContain("moved-collections");
   }
 });

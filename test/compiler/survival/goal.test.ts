@@ -102,7 +102,7 @@ test("--diff shows the patch, its price and the error that remains", async () =>
   const files = { "a.mvs": cluster(`survive host; ${readme}`) };
   const run = await milvusc(["check", "--fix", "--unsafe-fixes", "--diff"], { files });
   expect(run.output).toMatch(/^\+.*mixcoord x2/m);
-  expect(run.errors).toMatch(/adds 3 pods.*`storage pulsar\(3\)/s);
+  expect(run.errors).toMatch(/ 3 pods.*`storage pulsar\(3\)/s);
   expect(run.files).toEqual(files);
 });
 

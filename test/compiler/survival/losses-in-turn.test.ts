@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
+import { warningsIn } from "../../review/lines.ts";
 import { milvusc, milvuscOn } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
@@ -192,6 +193,7 @@ describe("the output", () => {
     expect(Object.values(files).join().includes("minReadySeconds")).toBe(pauses);
 
     const { output } = await compared(body, `${body} { memory 8Gi }`, target);
-    expect(output.includes("writes may stop")).toBe(!pauses);
+    expect(warningsIn(output), output).toHaveLength(pauses ? 0 : 1);
+    if (!pauses) expect(warningsIn(output)).toMatchSnapshot();
   });
 });

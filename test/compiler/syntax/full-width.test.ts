@@ -72,7 +72,5 @@ test.each([
 });
 
 test("a port after a product is not taken for its members", () => {
-  expect(check(fileOf(program("storage minio 9000")))[0].message).toContain(
-    'unexpected argument "9000"',
-  );
+  expect(check(fileOf(program("storage minio 9000")))[0].message).toMatchSnapshot();
 });

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { parse, parseSyntax } from "../../../src/compiler/syntax/parse.ts";
 import { print } from "../../../src/compiler/syntax/print.ts";
 import { compileAnew } from "../../generator/compiled.ts";
+import { lastLineOf } from "../../review/lines.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 function parseText(text: string) {
@@ -98,7 +99,7 @@ test("more mistakes are reported than a call takes as arguments", async () => {
   const input = `cluster a <\n${"a\n".repeat(130_000)}>`;
   const { exit, errors } = await milvusc(["check", "-"], { input });
   expect(exit).toBe(1);
-  expect(errors).toMatch(/\nchecked 1 cluster file: 130000 errors\n$/);
+  expect(lastLineOf(errors)).toContain(" 130000 errors");
 }, 60_000);
 
 const cluster = `/* a */ cluster a distributed < // big

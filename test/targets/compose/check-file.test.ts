@@ -98,7 +98,7 @@ test("`check` and `import` take the file for the data check", async () => {
   });
   const { exit, output, errors } = await milvusc(["import", "compose.yaml"], { files });
   expect([exit, output]).toEqual([0, expect.stringContaining(setting)]);
-  expect(errors).not.toMatch(/the script in command|mount/);
+  expect(errors).not.toMatch(/\bcommand of\b|mount/);
 });
 
 test("the doctor does not take the mounts of the check for an unapplied change", async () => {

@@ -21,7 +21,8 @@ describe("`label`", () => {
 
   test.each(["checksum/configuration", "com.docker.compose.project"])("%s is reserved", (key) => {
     const { said } = compiled(standalone(`target compose { label all "${key}" a }`));
-    expect(said).toContain(`error[unsupported-by-compose] the label "${key}" is reserved`);
+    expect(said).toMatch(new RegExp(`error\\[unsupported-by-compose\\] .*"${key}"`));
+    expect(said).toMatchSnapshot();
   });
 
   test("`diff` names the label, and what is replaced", async () => {

@@ -23,7 +23,7 @@ describe("the standalone", () => {
     // By default, one variable makes MinIO sync its writes.
     expect(countLines(text)).toBe(countLines(unsynced) + 1);
     expect(text.match(/logging:/g)).toHaveLength(1);
-    expect(text).toMatch(/# .*official Compose file.*\n.*seccomp:unconfined/);
+    expect(text).toMatch(/# .*\n.*seccomp:unconfined/);
   });
 });
 

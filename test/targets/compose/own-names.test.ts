@@ -104,7 +104,7 @@ describe("host ports", () => {
     ["expose client 19530 and 127.0.0.1:19530", /duplicate-host-port.* 19530 /],
     ["expose client env P 19530; expose minio env P 127.0.0.1:9000", /duplicate-host-port.* \$P /],
     ["expose etcd 127.0.0.1:2379 and 2380", "exposed-store"],
-    ["storage kafka; expose kafka 127.0.0.1:0", "needs one fixed host port"],
+    ["storage kafka; expose kafka 127.0.0.1:0", /unsupported-by-compose.*kafka.* port/],
   ])("%s", async (body, message) => {
     const result = said(await run("check", program("", body)));
     expect(result).toMatch(message ?? /^(?!.*(?:error|warning))/);

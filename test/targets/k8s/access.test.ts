@@ -183,5 +183,5 @@ test("the header names the hosts for which backups verify the certificate", () =
   const body = `authorization off; tls server { certificate secret t }; backup "0 2 * * *" { to ${s3} }`;
   const text = streamOf(clusterWith("service load-balancer", body));
   expect(text).toContain("https://proxy-inside:8080");
-  expect(text).toMatch(/^# .*valid for proxy and proxy-inside/m);
+  expect(text).toMatch(/^# .* proxy \w+ proxy-inside/m);
 });

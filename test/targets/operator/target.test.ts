@@ -11,6 +11,7 @@ import { operator } from "../../../targets/operator/target.ts";
 import { compileProgram, emitted, errorsOf, isSupported } from "../../generator/compiled.ts";
 import { resolved } from "../../generator/deployment.ts";
 import { patience, runs } from "../../generator/runs.ts";
+import { linesWith } from "../../review/lines.ts";
 import { compileFixture } from "../../support/fixture.ts";
 import { find, parse as parseAll } from "../k8s/manifests.ts";
 
@@ -249,10 +250,10 @@ test("the Ingress for REST leads to the port of the operator's Service", () => {
 test("the header says that an external bucket must exist", () => {
   const textFor = (store: string) =>
     emitted(only(`cluster a standalone < ${store} >`), operator)[0]?.text;
-  expect(textFor('external s3 "s3.example.com:443" { bucket data }')).toContain(
-    "create the bucket",
-  );
-  expect(textFor("storage minio")).not.toContain("create the bucket");
+  expect(
+    linesWith(/^#.* bucket\b/, String(textFor('external s3 "s3.example.com:443" { bucket data }'))),
+  ).toMatchSnapshot();
+  expect(textFor("storage minio")).not.toMatch(/^#.* bucket\b/m);
 });
 
 test.each([

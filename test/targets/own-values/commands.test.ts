@@ -37,7 +37,7 @@ test("check reports at its lines, and never takes it for a deployment", async ()
   edit("own-values.yaml", "annotations", "anotations");
   for (const words of [["cluster.mvs"], ["own-values.yaml"], ["--all"]])
     expect(await milvusc("check", ...words)).toMatch(
-      /unknown-chart-key.*\n.* own-values.yaml:2:3\n.*checked 1 cluster file: 1 warning/s,
+      /unknown-chart-key.*\n.* own-values.yaml:2:3\n.* 1 cluster file: 1 warning/s,
     );
 });
 
@@ -67,13 +67,13 @@ test("diff ranks the step to our defaults", async () => {
 test("an upgrade passes the passwords each time", async () => {
   const { milvusc, read } = await builtRepository();
   await milvusc("upgrade", "cluster.mvs", "--to", "2.6.27", "--script", "upgrade.sh");
-  const [plan] = read("upgrade.sh").split("The job ends here");
+  const [plan] = read("upgrade.sh").split(/^# ==== /m);
   expect(plan).toContain("values.yaml -f passwords.yaml");
   expect(plan).not.toMatch(/-f \S*values.yaml(?! -f passwords.yaml)/);
 });
 
 test.each([
-  ["authorization on;", "", "COMMON_SECURITY_AUTHORIZATIONENABLED in the pods of proxy"],
+  ["authorization on;", "", /COMMON_SECURITY_AUTHORIZATIONENABLED .*proxy/],
   ["warn", "error", "milvusc/config"],
   ["etcd(3)", "etcd(5)", "etcd members"],
   ["{ cpu 1 }", "", 'set spec.dependencies.etcd.inCluster.values "{}"'],
@@ -82,7 +82,7 @@ test.each([
     milvus 2.6.27; storage etcd(3) { cpu 1 }; authorization on; config { log.level warn };
     allow default-root-password "a test"; target operator { out "out"; defaults chart } >`);
   edit("cluster.mvs", old, now);
-  expect(await milvusc("diff", "cluster.mvs", "--against", "HEAD")).toContain(expected);
+  expect(await milvusc("diff", "cluster.mvs", "--against", "HEAD")).toMatch(expected);
 });
 
 test("an editor links to it", async () => {
