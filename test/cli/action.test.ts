@@ -1,4 +1,5 @@
 /** The GitHub Action: runs the shell scripts of its steps as a runner does. */
+
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,6 +8,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { handWritten } from "../review/changes/support.ts";
 import { program } from "../support/built.ts";
+import { linesWith } from "../support/printed.ts";
 
 const root = join(import.meta.dirname, "../..");
 const action = parse(readFileSync(join(root, "action.yml"), "utf8"));
@@ -154,7 +156,7 @@ describe("its comparison", () => {
     expect(equal.status).toBe(0);
     expect(equal.log).toContain("--method POST repos/o/r/issues/1/comments -F body=@");
     expect(equal.log).toContain("<!-- milvusc diff a%20b.mvs -->\n### ");
-    expect(equal.log).toMatch(/### .*Compose.*: nothing changes\n/);
+    expect(linesWith(equal.log, /^### /)).toMatchSnapshot();
     const moved = compare(before.replace(" >", ", etcd(3) >"));
     expect(moved.status).toBe(1);
     expect(moved.log).toMatch(/### .*Compose.*data at risk\n/);
@@ -163,7 +165,7 @@ describe("its comparison", () => {
 
   test("with the read-only token of a fork, writes the summary and keeps its exit code", () => {
     expect(compare(before, { REFUSED: "--method" })).toEqual({ status: 0, log: "" });
-    expect(readFileSync(summary, "utf8")).toMatch(/### .*Compose.*: nothing changes\n/);
+    expect(linesWith(readFileSync(summary, "utf8"), /^### /)).toMatchSnapshot();
     expect(compare(before.replace(" >", ", etcd(3) >"), { REFUSED: "--paginate" }).status).toBe(1);
   });
 
@@ -190,10 +192,8 @@ describe("its comparison", () => {
 
   test("takes a YAML file that the pull request adds", () => {
     const { status, log } = compare(handWritten, { FILE: "compose.yml" });
-    expect([status, log]).toEqual([
-      0,
-      expect.stringContaining("### compose.yml (Compose): this is a new cluster"),
-    ]);
+    expect(status).toBe(0);
+    expect(linesWith(log, /^### compose\.yml /)).toMatchSnapshot();
   });
 
   test("compares all deployments of a folder", () => {
@@ -211,8 +211,8 @@ describe("its comparison", () => {
   test("compares for the given targets", () => {
     const { log } = compare(before, { TARGET: "k8s helm" });
     expect(log).toMatch(
-      /<!-- milvusc diff a%20b.mvs%20k8s%20helm -->\n### .*Kubernetes.*: nothing/,
+      /<!-- milvusc diff a%20b.mvs%20k8s%20helm -->\n### .*Kubernetes.*### .*Helm/s,
     );
-    expect(log).toMatch(/### .*Helm.*: nothing/);
+    expect(linesWith(log, /^### /)).toMatchSnapshot();
   });
 });

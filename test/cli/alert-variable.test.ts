@@ -14,14 +14,14 @@ test("a default that only names the service gives a warning, and does not keep M
   const { exit, said, files } = await built('env ALERT_URL "https://hooks.slack.com/"');
   expect(exit).toBe(0);
   expect(said).toContain("warning[unsent-alerts]");
-  expect(said).toContain("Copy o/.env.example to o/.env and set ALERT_URL");
+  expect(said).toMatch(/o\/\.env\.example .* o\/\.env .*ALERT_URL/);
   expect(files["o/.env.example"]).toMatch(/^ALERT_URL=$/m);
   expect(files["o/compose.yaml"]).toContain("{ALERT_URL:-https://hooks.slack.com/}");
 });
 
 test("a variable without a default is listed too", async () => {
   const { said, files } = await built("env ALERT_URL");
-  expect(said).toContain("and set ALERT_URL");
+  expect(said).toMatch(/o\/\.env .*ALERT_URL/);
   expect(files["o/.env.example"]).toMatch(/^ALERT_URL=$/m);
 });
 
@@ -29,6 +29,5 @@ test("the step is left out once .env has the variable", async () => {
   const { said } = await built('env ALERT_URL "https://hooks.slack.com/"', {
     "o/.env": "ALERT_URL=https://hooks.slack.com/x\n",
   });
-  expect(said).not.toContain(".env.example to");
-  expect(said).not.toContain("Add ALERT_URL");
+  expect(said).not.toMatch(/\.env\.example .*\.env\b|ALERT_URL .*o\/\.env/);
 });

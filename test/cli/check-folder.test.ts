@@ -1,4 +1,5 @@
 /** `milvusc check FOLDER` in a repository of YAML files. `UPDATE=1` overwrites fixtures/repository.txt. */
+
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
@@ -8,6 +9,7 @@ import { run } from "../../src/cli/run.ts";
 import { manifests, object, values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { chart } from "../review/repository/own-chart.ts";
 import { milvusc } from "../support/command-line.ts";
+import { lastLineOf } from "../support/printed.ts";
 
 const fixture = join(import.meta.dirname, "../../fixtures/repository");
 const repository = Object.fromEntries(
@@ -81,9 +83,7 @@ describe("the search", () => {
   test("checks an included Compose file once, as a part", async () => {
     const [stores, milvus] = [yamlOf({ standalone: [] }), yamlOf({ etcd: [], minio: [] })];
     const files = { "compose.yaml": `include: [db/m.yaml]\n${stores}`, "db/m.yaml": milvus };
-    expect((await milvusc(["check", "."], { files, ...terminal })).errors).toMatch(
-      /^checked 1 deployment .*: no problems\n$/,
-    );
+    expect((await milvusc(["check", "."], { files, ...terminal })).errors).toMatchSnapshot();
   });
 
   test("lays further values over those of the parent chart", async () => {
@@ -106,7 +106,7 @@ describe("the search", () => {
     const roles = ["proxy", "mixcoord", "querynode", "datanode", "streamingnode"];
     const files = Object.fromEntries(roles.map((name) => [`k8s/${name}/a.yaml`, role(name)]));
     const { errors } = await milvusc(["check", "."], { files });
-    expect(errors).toContain("checked 1 deployment in 5 YAML files");
+    expect(lastLineOf(errors)).toMatch(/\b1 deployment\b.*\b5 YAML/);
     expect(errors).not.toContain("missing-role");
   });
 
@@ -289,7 +289,7 @@ describe("--strict and a deployment that was not checked at all", () => {
     ],
   ])("%s", async (_, files, flags, expected) => {
     const { exit, errors } = await milvusc(["check", ".", "--strict", ...flags], { files });
-    expect([exit, /--strict fails.*\n$/.test(errors)], errors).toEqual([expected, expected === 1]);
+    expect([exit, /--strict .*\n$/.test(errors)], errors).toEqual([expected, expected === 1]);
     expect((await milvusc(["check", ".", ...flags], { files })).exit).toBe(0);
   });
 

@@ -26,7 +26,7 @@ describe.each([
     const ran = await check();
     expect(inFull(ran)).toEqual(["unmounted-data", "unavailable-image", "exposed-metrics"]);
     expect(ran.errors.match(/^warning\[unordered-start\].*/gm)).toEqual([
-      expect.stringContaining("(2 findings, in a/compose.yaml and b/compose.yaml)"),
+      expect.stringMatching(/\(2 .*a\/compose\.yaml.*b\/compose\.yaml\)/),
     ]);
     expect(ran.errors).toContain("--verbose");
   });
@@ -90,7 +90,8 @@ test.each([
 describe.each(["", "\n", "---\n# Source: shop/templates/off.yaml\n"])("the input %j", (input) => {
   test.each([[["check", "-"]], [["diff", "-", "a/compose.yaml"]]])("fails %s", async (words) => {
     const { exit, errors } = await milvusc(words, { files, input });
-    expect([exit, errors]).toEqual([2, expect.stringContaining("before the pipe")]);
+    expect(exit).toBe(2);
+    expect(errors).toMatchSnapshot();
   });
 });
 

@@ -1,7 +1,10 @@
 /** The project file, `.milvusc.yaml`. */
+
+import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
 import { values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../support/command-line.ts";
+import { linesWith } from "../support/printed.ts";
 
 const open = yamlOf({ standalone: "ports: [9091:9091]" });
 const unpinned = "cluster a standalone < >";
@@ -26,7 +29,7 @@ describe("exclude", () => {
     const files = { ".milvusc.yaml": "exclude: old", "a.mvs": unpinned, "old/b.mvs": old };
     const ran = await milvusc(["check", "--fix", ".", "old/b.mvs"], { files, isTerminal: true });
     expect(ran.files["old/b.mvs"]).toBe(old);
-    expect(ran.errors).toMatch(/checked 1 cluster file: .*; .milvusc.yaml excludes 1 file/);
+    expect(linesWith(stripVTControlCharacters(ran.errors), ".milvusc.yaml")).toMatchSnapshot();
   });
 });
 

@@ -1,10 +1,12 @@
 /** What the report of `check` begins with, what it never folds, and what it leaves to `--verbose`. */
+
 import { describe, expect, test } from "vitest";
 import { codesByStake } from "../../src/base/diagnostics/render/order.ts";
 import { values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { harmlessCodes } from "../../src/review/check/minor.ts";
 import { allCodes } from "../../src/review/codes.ts";
 import { milvusc } from "../support/command-line.ts";
+import { linesWith } from "../support/printed.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -49,12 +51,12 @@ test("a message and a consequence are said once", async () => {
 describe("a folder does not fold", () => {
   test("a login that can be bypassed", async () => {
     const text = yamlOf({ standalone: "image: milvusdb/milvus:v2.5.6" });
-    expect(await check({ "compose.yaml": text })).toMatch(/can be bypassed.*Upgrade to/);
+    expect(linesWith(await check({ "compose.yaml": text }), /^\S.*2\.5\.6/)).toMatchSnapshot();
   });
 
   test("a misspelt key of the chart", async () => {
     const report = await check({ "milvus/values.yaml": values("queryNode: { replica: 2 }") });
-    expect(report).toMatch(/unknown-chart-key.*\n.*Did you mean `queryNode.replicas`/);
+    expect(report).toMatch(/unknown-chart-key.*\n.*`queryNode.replicas`/);
   });
 });
 

@@ -1,9 +1,11 @@
 /** `milvusc compare`: two clusters side by side. */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { products } from "../../src/compiler/catalog/products.ts";
 import { survivedDrives } from "../../src/compiler/catalog/stores/object-stores.ts";
 import { milvusc } from "../support/command-line.ts";
+import { linesWith } from "../support/printed.ts";
 
 const compare = async (words: readonly string[], files: Readonly<Record<string, string>>) =>
   await milvusc(["compare", ...words], { files });
@@ -44,11 +46,10 @@ describe("as text", () => {
     const { exit, output } = await compare(["a.mvs#a", "a.mvs#b"], files);
     expect(exit).toBe(0);
     expect(output).toMatch(/^ +a +b\nMilvus +2\.6\.27, standalone +2\.5\.27, standalone\n/);
-    expect(output).toMatch(/\nMemory +3Gi, and 1 without a limit +3Gi, and 1 without a limit\n/);
-    expect(output).toMatch(/\nIf a process is lost +outage if it is etcd, /);
-    expect(output).toMatch(/\nIf a host is lost +outage/);
-    expect(output).toMatch(/\nOpen ports .* 19531 on 127\.0\.0\.1/);
-    expect(output).toMatch(/\nproxy\.maxNameLength +99 +not set\n/);
+    expect(output).toMatch(/\nMemory +3Gi\b.* 3Gi\b/);
+    expect(output).toMatch(/ 19531 .*127\.0\.0\.1/);
+    expect(output).toMatch(/\nproxy\.maxNameLength +99 /);
+    expect(linesWith(output, /3Gi|outage|maxNameLength/)).toMatchSnapshot();
     expect(output).not.toContain("hidden");
     for (const row of output.split("\n")) expect(row.length).toBeLessThanOrEqual(100);
   });

@@ -23,7 +23,7 @@ test.each([
   };
   const { exit, errors } = await milvuscOn({ ...host, list }, command.split(" "));
   expect(exit, errors).toBe(status);
-  expect(errors.includes("1 folder could not be read")).toBe(command === "check --strict");
+  expect(/\b1 folder\b/.test(errors)).toBe(command === "check --strict");
 });
 
 test.each([

@@ -1,8 +1,10 @@
 /** `milvusc diff`, and what `build --out` says about the files that it replaces. */
+
 import { describe, expect, test } from "vitest";
 import { nameCluster } from "../../src/review/changes/headings.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
+import { linesWith } from "../support/printed.ts";
 
 const before = "cluster a standalone < milvus 2.6.27; storage woodpecker, etcd, minio >\n";
 const members = before.replace("etcd", "etcd(3)");
@@ -122,7 +124,7 @@ describe("diff", () => {
     expect(wrong).toMatchObject({ exit: 1, output: "" });
     const old = await milvusc(["diff", "new.mvs", "old.mvs"], { files });
     expect(old.exit).toBe(1);
-    expect(old.errors).toContain("milvusc: new.mvs has errors\n");
+    expect(linesWith(old.errors, /^milvusc: new\.mvs /)).toMatchSnapshot();
   });
 });
 
@@ -157,7 +159,7 @@ describe("build --out", () => {
     expect(await milvuscOn(host, out)).toMatchObject({ exit: 0 });
     expect(await milvuscOn(host, out)).toMatchObject({ exit: 0 });
     const { output } = await milvuscOn(host, ["diff", ".", "a.mvs"]);
-    expect(output).toMatch(/^.*: nothing changes\n$/);
+    expect(output).toMatchSnapshot();
   });
 
   test("a second target moves the files, together with the folders beside them", async () => {

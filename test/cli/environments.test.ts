@@ -1,7 +1,9 @@
 /** Environments and tenants: what children inherit, the prefixes that separate them, and advice that has an end. */
+
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../support/command-line.ts";
 import { compileText, described } from "../support/compile.ts";
+import { linesWith } from "../support/printed.ts";
 
 const run = (text: string, ...words: string[]) =>
   milvusc([...words, "a.mvs"], { files: { "a.mvs": text } });
@@ -40,9 +42,8 @@ describe("a store without an address", () => {
     (body) => {
       const backup = 'external kafka "k:9092"; backup { to s3 "b:443" { bucket old } }';
       const found = compileText(template(backup) + child("a", body)).diagnostics;
-      expect(found.map(({ message }) => message)).toContainEqual(
-        expect.stringContaining("needs an address"),
-      );
+      const errors = found.filter(({ severity }) => severity === "error");
+      expect(errors.map(({ code, message }) => `${code}: ${message}`)).toMatchSnapshot();
     },
   );
 });
@@ -77,7 +78,7 @@ describe("root-path", () => {
     const text = template() + child("a") + child("b") + child("c");
     const safe = await run(text, "check", "--fix");
     expect([safe.exit, safe.files["a.mvs"]]).toEqual([1, text]);
-    expect(safe.errors).toContain("(try --fix --unsafe-fixes)\n9 + cluster b");
+    expect(safe.errors).toContain("--fix --unsafe-fixes)\n9 + cluster b");
     const fixed = await run(text, "check", "--fix", "--unsafe-fixes", "--strict");
     expect(fixed.exit).toBe(0);
     expect(prefixes(fixed.files["a.mvs"])).toEqual(["by-dev files by-dev", "b b b", "c c c"]);
@@ -172,8 +173,8 @@ describe("advice", () => {
         files: { ...files, "a.mvs": template() + child("a") + text },
       });
     const second = await build(child("b", "root-path b"), (await build("")).files);
-    expect(second.errors).toContain("cluster a for k8s moved from deploy to deploy/a.");
-    expect((await build("", second.files)).errors).toContain("moved from deploy/a to deploy.");
+    expect(second.errors).toMatch(/\ba .*k8s .* deploy \w+ deploy\/a\./);
+    expect((await build("", second.files)).errors).toMatch(/ deploy\/a \w+ deploy\./);
   });
 
   test("starts an included cluster from the folder of the application", async () => {
@@ -185,7 +186,7 @@ describe("advice", () => {
     const { errors } = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "milvus"], {
       files,
     });
-    expect(errors).toContain("includes this cluster");
+    expect(linesWith(errors, /(?<!\/)compose\.yaml/)).toMatchSnapshot();
     expect(errors).toMatch(/By hand: +docker compose up/);
   });
 });

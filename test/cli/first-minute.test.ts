@@ -1,8 +1,10 @@
 /** `init` and the first `build`, as a new user meets them. */
+
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
+import { linesWith } from "../support/printed.ts";
 
 const build = ["build", "cluster.mvs", "--target", "compose", "--out"];
 
@@ -11,7 +13,7 @@ async function started(folder: string, files = {}, kind = "standalone") {
   const host = { ...createMemoryHost({ files }), cwd: `/work/${folder}` };
   const text = (await milvuscOn(host, ["init", kind])).files[`${folder}/cluster.mvs`] ?? "";
   const ran = await milvusc([...build, "."], { files: { "cluster.mvs": text } });
-  expect(ran.errors).toMatch(/^first build of .*\nwrote compose.yaml\n/);
+  expect(ran.errors).toMatch(/^.*\nwrote compose.yaml\n/);
   expect(text).toContain(`cluster dev ${kind} <`);
   return parse(ran.files["compose.yaml"] ?? "", { merge: true });
 }
@@ -127,17 +129,14 @@ describe("the next steps", () => {
         return await milvusc(["build", "--target", target, "--out", "."], { files });
       };
       const local = await built("127.0.0.1:19531");
-      const [, service] =
-        /Connect: http:\/\/([\w-]+)\.a:19531, only from the namespace a, without authentication\n/.exec(
-          local.errors,
-        );
+      const [, service] = /Connect: http:\/\/([\w-]+)\.a:19531, /.exec(local.errors);
       expect(local.errors).toContain(
         `kubectl --namespace a port-forward service/${service} 19531\n`,
       );
       expect(local.errors).toContain("`clients namespace NAME { to client }`");
-      expect((await built("19531")).errors).toContain(
-        `//${service}.a:19531, from inside Kubernetes, without authentication\n`,
-      );
+      const open = await built("19531");
+      for (const { errors } of [local, open])
+        expect(linesWith(errors, `//${service}.a:19531, `)).toMatchSnapshot();
       expect((await built("off")).errors).toMatch(/Connect: (?!.*http).*`expose client 19530`/);
     },
   );
@@ -175,7 +174,7 @@ describe("the next steps", () => {
 
     test("do not offer the usual command for a change that leaves data behind", async () => {
       const [, second] = await builds('storage etcd(5); allow data-left-behind "empty"');
-      expect(second).toContain("accepted data at risk");
+      expect(linesWith(second, "data at risk")).toMatchSnapshot();
       expect(second).not.toMatch(/Run:|Start:.*helm upgrade/);
     });
   });
@@ -193,7 +192,7 @@ describe("the next steps", () => {
   test("never copy over an existing .env, and name only what it lacks", async () => {
     const body = `${login}; storage minio { credentials secret "keys" }`;
     const text = await steps(body, ".", { ".env": "APP=1\nexport ROOT='x'\nKEYS_SECRETKEY=\n" });
-    expect(text).toMatch(/^ {2}Add KEYS_ACCESSKEY, KEYS_SECRETKEY to .env\b/);
+    expect(text).toMatch(/^ {2}\w+ KEYS_ACCESSKEY, KEYS_SECRETKEY \w+ .env\b/);
   });
 
   test("point to the recipe if the folder above has a Compose file", async () => {
@@ -219,7 +218,7 @@ describe("the next steps", () => {
     host.writeFile("cluster.mvs", program(login));
     const { errors } = await milvuscOn(host, [...build, "."]);
     expect(errors).not.toMatch(/^(?:error|warning)\[refused|be applied/m);
-    expect(errors).toMatch(/\n\nNext:\n {2}Copy .env.example to .env and set ROOT\n$/);
+    expect(errors).toMatch(/\n\nNext:\n {2}.*\.env\.example .*\.env .*ROOT\n$/);
     expect((await milvuscOn(host, [...build, "."])).errors).not.toContain("Next");
   });
 });

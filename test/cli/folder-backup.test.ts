@@ -1,9 +1,11 @@
 /** What the commands do with `backup { to FOLDER }`, its script, and backups without a schedule. */
+
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { compileText, described } from "../support/compile.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
+import { headingOf } from "../support/printed.ts";
 
 const program = (body: string) => `cluster a standalone < milvus 2.6.27; ${body} >\n`;
 const folder = 'backup { to "./backups"; keep 3 }';
@@ -51,7 +53,7 @@ describe("backup.sh", () => {
 
   test("changes no container, and needs no image", async () => {
     const host = createMemoryHost({ files: { "a.mvs": program(""), "b.mvs": program(folder) } });
-    expect((await milvuscOn(host, ["diff", "a.mvs", "b.mvs"])).output).toContain("nothing changes");
+    expect(headingOf((await milvuscOn(host, ["diff", "a.mvs", "b.mvs"])).output)).toMatchSnapshot();
     const images = async (file: string) =>
       (await milvuscOn(host, ["images", file, "--target", "compose"])).output;
     expect(await images("b.mvs")).toBe(await images("a.mvs"));
@@ -84,13 +86,13 @@ test.each(["k8s", "helm", "operator"])("a folder is an error for %s", async (tar
 });
 
 test.each([
-  ['backup { to "backups" }', /invalid-value.*starts with `\.\/`.*«"backups"»/],
+  ['backup { to "backups" }', /invalid-value.*`\.\/`.*«"backups"»/],
   ['backup { to "s3://dumps" }', /invalid-value/],
   ["backup { to s3 }", /invalid-arguments\] incomplete "to"/],
   ['backup { to minio "x:9000" }', /invalid-arguments.*«minio»/],
   ["backup", /invalid-arguments.*"to"/],
-  ['backup { to "./b"; memory 1Gi }', /has no setting "memory"/],
-  ['backup { to "./b" { bucket dumps } }', /has no setting "bucket"/],
+  ['backup { to "./b"; memory 1Gi }', /^error\[unknown-statement\].*"memory"/],
+  ['backup { to "./b" { bucket dumps } }', /^error\[unknown-statement\].*"bucket"/],
   [`${folder}; external s3 "s3.example.com:443" { bucket vectors }`, /unsupported-backup.* s3 /],
   [`${folder}; external kafka "kafka.example.com:9092"`, /unsupported-backup.* kafka /],
   [`${folder}; storage etcd { disk off }`, /unsupported-backup.* etcd.*«disk off»/],

@@ -1,9 +1,11 @@
 /** The starters of `milvusc init`. */
+
 import { describe, expect, test } from "vitest";
 import { starter, starterModes } from "../../src/cli/starters.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
 import { print } from "../../src/compiler/syntax/print.ts";
 import { milvusc } from "../support/command-line.ts";
+import { linesWith } from "../support/printed.ts";
 
 const starters = ["compose", "k8s", "helm", "operator"].flatMap((target) =>
   starterModes.map((mode) => ({ mode, target })),
@@ -28,9 +30,7 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
       target === "compose" ? 'start_interval: "250ms"\n' : "periodSeconds: 2\n",
     );
     if (target === "compose") {
-      expect(built.errors).toContain(
-        "Connect:  http://127.0.0.1:19530 from this machine, without authentication\n",
-      );
+      expect(linesWith(built.errors, "http://127.0.0.1:19530 ")).toMatchSnapshot();
       // The first program must run on any laptop, and Docker refuses more cores than the machine has.
       expect(built.files["compose.yaml"]).not.toContain("cpus:");
     } else
@@ -78,7 +78,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
 
     const { errors } = await milvusc(["build"], { files });
     expect(errors).toMatch(/Next:\n(?: {2}Needs .*\n(?: {4}.*\n)*)? {2}Run: +milvusc apply\n/);
-    expect(errors).toContain("with authentication");
+    expect(linesWith(errors, "Connect: ")).toMatchSnapshot();
   });
 
   test("its hints compile", async () => {

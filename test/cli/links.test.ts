@@ -1,4 +1,5 @@
 /** A link in place of any file or folder that a command opens gets nothing out of the checkout, and nothing into it. */
+
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +9,7 @@ import type { Host } from "../../src/base/host/host.ts";
 import { createNodeHost } from "../../src/base/host/node.ts";
 import { EditorFiles } from "../../src/cli/lsp/files.ts";
 import { run } from "../../src/cli/run.ts";
+import { linesWith } from "../support/printed.ts";
 
 // A row of the table runs its command up to 30 times.
 vi.setConfig({ testTimeout: 180_000 });
@@ -282,7 +284,7 @@ test.each([
   for (const [path, target] of Object.entries(links)) link(path, target);
 
   for (const { text } of [await milvusc("check ."), await milvusc("check repo", home)]) {
-    expect(text).toContain("a.mvs points outside the checkout");
+    expect(linesWith(text, "a.mvs").replaceAll(home, "HOME")).toMatchSnapshot();
     expect(text).not.toContain(marker);
   }
 });

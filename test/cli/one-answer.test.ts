@@ -1,25 +1,31 @@
 /** `check` says what it has left out and what `build` would refuse, and a first guess at a command leads on. */
+
 import { expect, test } from "vitest";
 import { milvusc } from "../support/command-line.ts";
+import { lastLineOf } from "../support/printed.ts";
 
 const valid = "cluster dev standalone < milvus 2.6.27 >\n";
 
 test.each([
-  [{ "a.mvs": "" }, /with no cluster/],
-  [{ "a.mvs": "cluster prod < attu; expose attu 19530 >" }, /with no cluster.*not checked: prod /],
-  [{ "a.mvs": `${valid}cluster prod < >` }, /no problems; not checked: prod /],
-  [{ "a.mvs": valid, "b.mvs": "cluster dev < >" }, /no problems; not checked: dev /],
+  [{ "a.mvs": "" }, []],
+  [{ "a.mvs": "cluster prod < attu; expose attu 19530 >" }, ["prod"]],
+  [{ "a.mvs": `${valid}cluster prod < >` }, ["prod"]],
+  [{ "a.mvs": valid, "b.mvs": "cluster dev < >" }, ["dev"]],
   [
     {
       "a.mvs": 'import "base.mvs"\ncluster a standalone extends small < >',
       "base.mvs": "cluster small < milvus 2.6.27 >\ncluster large < >",
     },
-    /^$/,
+    [],
   ],
-])("clusters without a mode: %j", async (files, summary) => {
+])("clusters without a mode: %j", async (files, unchecked) => {
   for (const format of ["pretty", "json"]) {
     const ran = await milvusc(["check", "--strict", "--format", format, "."], { files });
-    expect(ran).toMatchObject({ exit: 0, errors: expect.stringMatching(summary) });
+    expect([ran.exit, ran.errors.match(/\b(?:dev|prod|small|large)\b/g) ?? []]).toEqual([
+      0,
+      unchecked,
+    ]);
+    expect(ran.errors).toMatchSnapshot();
   }
 });
 
@@ -60,7 +66,9 @@ test.each([
   const { errors } = await milvusc(["check"], {
     files: { "a.mvs": `cluster a standalone < ${statement} >` },
   });
-  expect(errors.includes("1 cluster is open to other hosts")).toBe(isOpen);
+  // The summary counts the files first, and then the open clusters.
+  expect(/\b1 cluster (?!file)/.test(lastLineOf(errors))).toBe(isOpen);
+  expect(lastLineOf(errors)).toMatchSnapshot();
 });
 
 test.each([
@@ -72,5 +80,5 @@ test.each([
   const { errors } = await milvusc(["upgrade", "--to", "2.6.27", "--rolling"], { files });
 
   expect(errors).toContain(`--upgrade ${method}`);
-  expect(errors.includes("A rolling upgrade isn't possible")).toBe(method === "copy");
+  expect(errors).toMatchSnapshot();
 });

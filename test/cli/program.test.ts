@@ -1,4 +1,5 @@
 /** The built program: pipes, signals, links, start. Needs `npm run build`. */
+
 import { spawn, spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -17,6 +18,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { program } from "../support/built.ts";
+import { linesWith } from "../support/printed.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -205,7 +207,7 @@ describe("dist/milvusc.js", () => {
     const words = ["build", "a.mvs", "--target", "compose", "--out", "deploy", "--force"];
     const { exit, errors } = milvusc(words, "", own);
     expect(exit).toBe(1);
-    expect(errors).toContain("leads outside the folder");
+    expect(linesWith(errors, "deploy/dev")).toMatchSnapshot();
     expect(readdirSync(join(own, "elsewhere"))).toEqual([]);
     expect(readdirSync(join(own, "deploy"))).toEqual(["dev"]);
   });

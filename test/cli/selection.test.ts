@@ -1,4 +1,5 @@
 /** Each command finds the same clusters, however they are spread over files. */
+
 import { describe, expect, test } from "vitest";
 import { parseArguments } from "../../src/cli/arguments.ts";
 import { doctor } from "../../src/cli/commands/doctor.ts";
@@ -6,6 +7,7 @@ import { describeLeftOut } from "../../src/cli/doctor/program.ts";
 import { observeWith } from "../operate/doctor/support.ts";
 import { milvusc } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
+import { linesWith } from "../support/printed.ts";
 
 const base = "cluster base < milvus 2.6.27 >\n";
 const child = (name, body = "", up = "") =>
@@ -53,7 +55,7 @@ describe.each(Object.entries(layouts))("%s", (_, layout) => {
 
   test.each(["check --fix", "doctor"])("%s refuses an unknown cluster", async (command) => {
     const { exit, errors, files } = await run(`${command} --cluster prd`, layout("milvus: 2.6.26"));
-    expect([exit, errors]).toEqual([2, expect.stringContaining('Did you mean "prod"?')]);
+    expect([exit, errors]).toEqual([2, expect.stringContaining('"prod"?')]);
     expect(files).toEqual(layout("milvus: 2.6.26"));
   });
 });
@@ -141,7 +143,8 @@ describe("doctor, with dev on Compose and prod on Kubernetes", () => {
 
 test("destroy takes no cluster from a subfolder unasked", async () => {
   const { exit, errors } = await run("destroy", { "other/cluster.mvs": base + child("dev") });
-  expect([exit, errors]).toEqual([2, expect.stringContaining("missing FILE")]);
+  expect(exit).toBe(2);
+  expect(linesWith(errors, /^milvusc: /)).toMatchSnapshot();
 });
 
 test.each([

@@ -123,7 +123,7 @@ describe("graph", () => {
     const etcd = /(\w+)\["etcd x3<br\/>2379<br\/>[a-z :]+2380"\]/.exec(mermaid)?.[1];
     expect(mermaid).toContain(`  ${box} --> ${etcd}\n`);
     expect(mermaid.match(new RegExp(`--> ${etcd}\\n`, "g"))).toHaveLength(1);
-    expect(mermaid).toMatch(/remark>"compose also allows \d+ unneeded connections /);
+    expect(mermaid).toMatch(/remark>"compose .*\d+ unneeded /);
     expect(mermaid).not.toContain("-.-");
     const dot = (await graph("--format", "dot", "--target", "k8s")).output;
     expect(dot).toMatch(/ -> "etcd" \[ltail="cluster_milvus"\];/);
@@ -136,7 +136,7 @@ describe("graph", () => {
     expect(exit).toBe(0);
     expect(output).toMatch(/^<svg .*<\/svg>\n$/s);
     for (const { name } of cluster.vertices) expect(output).toContain(`data-component="${name}"`);
-    expect(output).toMatch(/compose also allows \d+ unneeded connections/);
+    expect(output).toMatch(/compose [^<]*\d+ unneeded /);
     const text = "cluster a standalone <\n  storage etcd(2)\n>\n";
     const marked = await milvusc(["graph", "a.mvs", "--format", "svg"], {
       files: { "a.mvs": text },

@@ -1,4 +1,5 @@
 /** Folders can contain special files and unusual names. */
+
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createNodeHost } from "../../src/base/host/node.ts";
 import { run } from "../../src/cli/run.ts";
+import { linesWith } from "../support/printed.ts";
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = fs.mkdtempSync(join(tmpdir(), "milvusc-special-"));
@@ -33,7 +35,9 @@ test.skipIf(process.platform === "win32")("a named pipe is skipped", async () =>
   fs.mkdirSync(join(folder, "out"));
   execFileSync("mkfifo", [join(folder, "out", "compose.yaml")]);
   const errors = await errorsOf(["check", folder], folder);
-  expect(errors.match(/it is not a regular file/g)).toHaveLength(2);
+  expect(
+    linesWith(errors, /^error.*pipe\.(?:mvs|yaml)/).replaceAll(folder, "FOLDER"),
+  ).toMatchSnapshot();
   fs.writeFileSync(join(folder, "b.mvs"), program(""));
   const build = ["build", join(folder, "b.mvs"), "--target", "compose", "--out"];
   expect(await errorsOf([...build, join(folder, "out")], folder)).toContain("compose.yaml");

@@ -1,4 +1,5 @@
 /** The start of the built program works with any cache. Needs `npm run build`. */
+
 import { spawn, spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -16,6 +17,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { program } from "../support/built.ts";
+import { linesWith } from "../support/printed.ts";
 
 const built = dirname(program);
 const work = mkdtempSync(join(tmpdir(), "milvusc-start-"));
@@ -93,7 +95,8 @@ describe("the stack of a crash", () => {
 
   test("is also printed for an exception outside of the command", () => {
     const stack = crash("process.nextTick(() => missing());", ["lsp"]);
-    expect(stack).toMatch(/this is a bug in milvusc .*: missing is not defined/);
+    const line = linesWith(stack, /^milvusc.*: missing is not defined/);
+    expect(line.replace(/\d+\.\d+\.\d+\S*?(?=[):, ])/, "VERSION")).toMatchSnapshot();
   });
 });
 

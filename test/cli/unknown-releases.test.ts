@@ -1,8 +1,10 @@
 /** What the commands say about a newer series of Milvus, and about pre-releases. */
+
 import { describe, expect, test } from "vitest";
 import { lines, readPrerelease } from "../../src/compiler/catalog/version.ts";
 import { resource, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../support/command-line.ts";
+import { linesWith } from "../support/printed.ts";
 
 const run = (line, files) => milvusc(line.split(" "), { files });
 const allow = 'allow invalid-version "a trial";';
@@ -22,7 +24,7 @@ describe("a newer series", () => {
 
   test("is an error, which `allow` turns into a note", async () => {
     expect(await check("a.mvs", program("9.1.0"))).toEqual([
-      expect.stringMatching(/^error invalid-version: Milvus 9.1 is newer/),
+      expect.stringMatching(/^error invalid-version: Milvus 9\.1 /),
     ]);
     expect(await check("a.mvs", program("9.1.0", allow))).toEqual([
       expect.stringMatching(/^note unknown-patch: .*9\.1\.0/),
@@ -54,7 +56,7 @@ describe("a newer series", () => {
     expect(await check("a.mvs", program("9.1.0", newKey))).toHaveLength(1);
 
     const findings = await check("compose.yaml", compose("9.1.0", ["MINIO_BUCKET: a"]));
-    expect(findings).toContainEqual(expect.stringContaining("MINIO_BUCKET has no effect, unless"));
+    expect(linesWith(findings.join("\n"), "MINIO_BUCKET")).toMatchSnapshot();
   });
 
   test.each([

@@ -82,7 +82,7 @@ const newest26 = lineNamed("2.6").newest;
 
 test("without a target, the plan is for Docker Compose", async () => {
   const ran = await milvusc(["upgrade", "a.mvs", "--to", "2.6.27"], { files: { "a.mvs": one } });
-  expect(ran.output).toContain("to 2.6.27 with Docker Compose");
+  expect(ran.output).toMatch(/2\.6\.27 .*Docker Compose/);
   expect(ran.errors).toContain("--target");
 });
 

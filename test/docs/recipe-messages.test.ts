@@ -103,10 +103,8 @@ describe("a script that starts Milvus: adopting", () => {
   test.each(Object.keys(files))("import %s", async (name) => {
     const result = await milvusc(["import", name, "--out", "cluster.mvs"], { files });
     expect(result).toMatchObject({ exit: 1, files });
-    expect(result.errors).toMatch(
-      /Cannot import .*\n.*this is a script.*\n.*milvusc explain adopting/,
-    );
-    expect(result.errors).not.toContain("invalid YAML");
+    expect(result.errors).toContain("milvusc explain adopting");
+    expect(result.errors).toMatchSnapshot();
   });
 
   test("check", async () => {

@@ -77,9 +77,8 @@ test.each(["k8s", "helm", "operator"])(
   "the picture for %s shows a way in from outside",
   async (target) => {
     const program = "cluster a standalone < milvus 2.6.27; target k8s { service load-balancer } >";
-    expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toContain(
-      ">reachable from outside Kubernetes<",
-    );
+    const svg = await ask(program, (analysis) => pictureFor(analysis, "a", target));
+    expect(svg.match(/(?<=>)[^<>]*Kubernetes[^<>]*(?=<)/g)).toMatchSnapshot();
   },
 );
 

@@ -1,6 +1,8 @@
 /** What `apply` shows, runs and refuses. test/live/life.ts does the same with real tools. */
+
 import { describe, expect, test } from "vitest";
 import { milvuscOn } from "../../support/command-line.ts";
+import { headingOf, lastLineOf, linesWith } from "../../support/printed.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 async function installed(text, files = {}) {
@@ -20,6 +22,8 @@ async function expectRefusal(world, pattern) {
   }
 }
 
+/** A row of the list of checks, which only the full report of the doctor has. */
+const checkRow = /^ {2}(?:yes|no|unknown) {2}/m;
 const memory = "standalone { memory 4Gi }";
 const withLimit = (limit) => ({ resources: { limits: { memory: limit } } });
 
@@ -57,12 +61,14 @@ describe.each(targets)("%s", (target) => {
     // The lock has created the namespace, and the plan has pulled the chart.
     const needed = commands.filter((command) => !command.startsWith("helm repo add"));
     expect(steps).toEqual(needed.map((command) => command.replace(" --create-namespace", "")));
-    expect(output).toMatch(/Does Milvus work\?.*No problems found/s);
+    expect(output).toMatch(checkRow);
+    expect(lastLineOf(output)).toMatchSnapshot();
     expect(exit).toBe(0);
   });
 
   test("changes nothing with --dry-run, without a terminal, or without a yes", async () => {
     const world = new World(program(target));
+    const plans = new Set();
     for (const [words, answer, code] of [
       [["--dry-run"], "yes", 0],
       [["--dry-run", "--yes"], undefined, 0],
@@ -71,17 +77,16 @@ describe.each(targets)("%s", (target) => {
       [[], "", 1],
     ]) {
       const { exit, output } = await world.apply(words, answer);
-      expect(output).toMatch(
-        new RegExp(
-          `"shop" .*new.*\n\n(?: {2}[+] .*\n)+${target === "compose" ? "" : "\n(?:warning: no node .*\n)?warning: there is no default StorageClass .*\n"}(?:\nNot checked:\n.* has no dry run\n)?\nSteps .*deploy.*:`,
-        ),
-      );
+      plans.add(output.slice(0, output.search(/^.*\bdeploy\b.*:$/m)));
+      expect(output).toMatch(/"shop" .*\n\n(?: {2}[+] .*\n)+.*^.*\bdeploy\b[^\n]*:$/ms);
       expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
         code,
         [],
         ["cluster.mvs"],
       ]);
     }
+    expect([...plans]).toEqual([expect.any(String)]);
+    expect([...plans][0]).toMatchSnapshot();
     expect((await world.apply([], "yes")).exit).toBe(0);
   });
 
@@ -90,8 +95,8 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(text);
     for (const words of [[], ["--yes"]]) {
       const { exit, output } = await world.apply(words);
-      expect(output).toContain(": nothing changes");
-      expect(output).not.toContain("Does Milvus work?");
+      expect(headingOf(output)).toMatchSnapshot();
+      expect(output).not.toMatch(checkRow);
       expect([exit, world.changed]).toEqual([0, []]);
       world.clone(text);
     }
@@ -101,7 +106,8 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, memory));
     world.edit(program(target, "standalone { memory 6Gi }"));
     const { exit, output } = await world.apply();
-    expect(output).toMatch(/outage:\n.*standalone" will restart\. {2}\(cluster\.mvs:3:16\)/s);
+    expect(output).toMatch(/outage:\n.*"standalone".* {2}\(cluster\.mvs:3:16\)/s);
+    expect(linesWith(output, "cluster.mvs:3:16")).toMatchSnapshot();
     expect([exit, (await world.apply()).changed]).toEqual([0, []]);
   });
 
@@ -110,7 +116,7 @@ describe.each(targets)("%s", (target) => {
     hotfixes[target](world, { limit: "8Gi" });
     expect((await world.apply(["--dry-run"])).output).toMatch(/memory: 8Gi -> 4Gi/);
     expect((await world.apply()).exit).toBe(0);
-    expect((await world.apply()).output).toContain("nothing changes");
+    expect(headingOf((await world.apply()).output)).toMatchSnapshot();
   });
 
   test("refuses to downgrade a hotfix, until the program has its version", async () => {
@@ -151,7 +157,9 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, "storage kafka"));
     world.edit(program(target, "storage kafka", { mode: "distributed" }));
     const { output } = await world.apply(["--dry-run"]);
-    expect(output).toMatch(/removed from the deployment.*\n.*components take over\.\n(?! {4})/);
+    // The snapshot has the change with all lines below it, where any advice would be.
+    const [removal] = /^ {2}\S.*standalone.*\(cluster\.mvs:.*\n(?: {4}.*\n)+/m.exec(output);
+    expect(removal).toMatchSnapshot();
   });
 
   test("refuses a missing secret", async () => {
@@ -159,7 +167,7 @@ describe.each(targets)("%s", (target) => {
     await expectRefusal(
       world,
       target === "compose"
-        ? /Set ROOT_PASSWORD in deploy\/\.env/
+        ? /ROOT_PASSWORD .*deploy\/\.env.*code: missing-secret/s
         : /create secret generic root.*code: missing-secret/s,
     );
 
@@ -229,7 +237,7 @@ describe.each(targets)("%s", (target) => {
       hotfixes[target](world, { limit: "8Gi" });
       return "yes";
     });
-    expect(errors).toContain("the cluster changed after the plan was made");
+    expect(errors).toMatchSnapshot();
     expect([exit, steps]).toEqual([1, []]);
   });
 });
@@ -341,10 +349,8 @@ test("a list of pods that the doctor does not get is unknown, and no outage", as
   world.pass(600);
   world.fault = (call) => (call.endsWith(" get pods --output=json") ? "refused" : undefined);
   const { exit, said } = await world.apply(["--yes", "--timeout=2s"]);
-  expect([exit, said]).toEqual([
-    0,
-    expect.stringContaining("couldn't tell whether Milvus is serving"),
-  ]);
+  expect(exit).toBe(0);
+  expect(lastLineOf(said)).toMatchSnapshot();
   expect(said).not.toMatch(/stopped-container|revert/);
 });
 
@@ -355,9 +361,9 @@ test("an `allow` accepts data at risk", async () => {
   );
   const { exit, output } = await world.apply();
   expect([exit, output]).toEqual([0, expect.stringMatching(/`allow`: copied/)]);
-  expect(output).toContain("After this apply, remove `allow data-left-behind`");
+  expect(linesWith(output, "`allow data-left-behind`")).toMatchSnapshot();
 
-  expect((await world.apply()).output).toContain("Remove `allow data-left-behind`");
+  expect(linesWith((await world.apply()).output, "`allow data-left-behind`")).toMatchSnapshot();
 });
 
 test("manifests: after an `allow`, the record of the data check must be deleted, as the help says", async () => {
@@ -375,9 +381,11 @@ test("Helm: what kubectl has changed in the release is shown, and a newer image 
       spec: { template: { spec: { containers: [container] } } },
     });
   change(withLimit("8Gi"));
-  expect((await world.apply()).output).toMatch(/memory: 8Gi -> 4Gi.*changed outside Helm/s);
+  const { output } = await world.apply();
+  expect(output).toContain("memory: 8Gi -> 4Gi");
+  expect(linesWith(output, /\bHelm\b/)).toMatchSnapshot();
   change({ image: "milvusdb/milvus:v2.6.27" });
-  await expectRefusal(world, /older Milvus/);
+  await expectRefusal(world, /code: older-milvus/);
 });
 
 test("Helm: a release of another chart, or one that is being changed, is left alone", async () => {
@@ -402,7 +410,7 @@ test("Compose: a project of another folder is left alone", async () => {
   for (const { Config } of world.docker.containers)
     Config.Labels["com.docker.compose.project.config_files"] = "/other/compose.yaml";
   world.edit(program("compose", memory));
-  await expectRefusal(world, /was started from \/other\/compose\.yaml/);
+  await expectRefusal(world, /\/other\/compose\.yaml.*code: foreign-project/s);
 });
 
 test("several clusters or targets need a choice", async () => {
@@ -519,7 +527,7 @@ test("a removed variable that moves the data is refused, also after a rebuild ha
   const world = await installed(program("compose", ""));
   const milvus = world.docker.named("shop-standalone-1");
   milvus.Image = "sha256:dropped";
-  expect((await world.apply(["--dry-run"])).said).toContain("nothing changes");
+  expect(headingOf((await world.apply(["--dry-run"])).said)).toMatchSnapshot();
 
   milvus.Config.Env.push("ETCD_META_SUB_PATH=other");
   milvus.Config.Labels["com.docker.compose.config-hash"] = "other";

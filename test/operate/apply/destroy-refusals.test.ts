@@ -1,5 +1,7 @@
 /** Where `destroy` must remove nothing. */
+
 import { expect, test } from "vitest";
+import { headingOf } from "../../support/printed.ts";
 import { addLock } from "./refusals/example.ts";
 import { program, World } from "./world.ts";
 
@@ -57,6 +59,6 @@ test("a resource stays if the operator would delete its PVCs with it", async () 
 test("a cluster stays if the user says no", async () => {
   const world = await install("compose");
   const { exit, changed, said } = await world.destroy([], "no");
-  expect(said).toContain("its data will be kept");
+  expect(headingOf(said)).toMatchSnapshot();
   expect([exit, changed]).toEqual([1, []]);
 });

@@ -13,7 +13,7 @@ test.each([
     metadata: { name: "shop", labels: { name: "shop" } },
   });
   const { exit, output } = await world.apply(["--dry-run"]);
-  expect([exit, output.includes("someone else created it")]).toEqual([0, isForeign]);
+  expect([exit, /^ +Namespace shop: /m.test(output)], output).toEqual([0, isForeign]);
 });
 
 test("a workload that a finalizer holds is awaited, and created again", async () => {
@@ -24,7 +24,7 @@ test("a workload that a finalizer holds is awaited, and created again", async ()
 
   const { exit, errors } = await world.apply(["--yes", "--timeout=5s"]);
   expect(exit).not.toBe(0);
-  expect(errors).toContain("StatefulSet etcd (blocked by finalizer a.test/cleanup)");
+  expect(errors).toMatch(/StatefulSet etcd \(.*a\.test\/cleanup\)/);
 
   world.fault = () => {
     if (!world.host.written.output.includes("+ kubectl")) return;
@@ -101,14 +101,15 @@ test("a quota must hold the growth of all the operator's PVCs", async () => {
 });
 
 test.each([
-  ["operator", "", "version is unknown"],
-  ["k8s", 'external etcd "etcd.test:2379"', "in other namespaces"],
-])("%s: a list of all namespaces that times out is unknown", async (target, statements, gap) => {
+  ["operator", ""],
+  ["k8s", 'external etcd "etcd.test:2379"'],
+])("%s: a list of all namespaces that times out is unknown", async (target, statements) => {
   const world = new World(program(target, statements));
   intercept(
     world,
     (call) => call.includes("--all-namespaces") && "Error from server (Timeout): slow",
   );
   const { exit, said } = await world.apply(["--dry-run"]);
-  expect([exit, said]).toEqual([0, expect.stringContaining(gap)]);
+  expect(exit).toBe(0);
+  expect(said.match(/^Not checked:\n(?: .*\n)+/m)?.[0]).toMatchSnapshot();
 });

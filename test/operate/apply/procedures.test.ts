@@ -1,6 +1,8 @@
 /** What `apply` plans and refuses for an upgrade or a move. test/live/life.ts runs their scripts. */
+
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../../support/printed.ts";
 import { program, targets, World } from "./world.ts";
 
 const installed = new Map();
@@ -35,6 +37,7 @@ async function expectNoChange(world, options, code, pattern = undefined) {
     [],
     ["cluster.mvs"],
   ]);
+  return said;
 }
 
 describe.each(targets)("%s", (target) => {
@@ -46,7 +49,8 @@ describe.each(targets)("%s", (target) => {
     await expectNoChange(world, "--rollback --yes", 1, /missing-copy/);
 
     const { exit, said } = await world.apply(["--upgrade", "in-place", "--yes"]);
-    expect([exit, said]).toEqual([0, expect.stringContaining("go back to 2.5.27")]);
+    expect(exit).toBe(0);
+    expect(linesWith(said, "2.5.27")).toMatchSnapshot();
     expect(said).toMatch(/^Before: .+\nAfter: {2}.+$/m);
   });
 
@@ -135,9 +139,8 @@ test("destroy names the copy that it keeps", async () => {
   });
 
   const { exit, said } = await world.destroy(["--dry-run"]);
-  expect(said).toMatch(
-    /--delete-copy.*kept:.*data-etcd-0-2-6-26: the rollback copy of Milvus 2.6.26/s,
-  );
+  expect(said).toMatch(/--delete-copy.*kept:.*data-etcd-0-2-6-26: [^\n]*2\.6\.26/s);
+  expect(linesWith(said, "data-etcd-0-2-6-26: ")).toMatchSnapshot();
   expect(exit).toBe(0);
 });
 
@@ -162,25 +165,22 @@ test("only a ready copy is offered and planned, with its time", async () => {
     world,
     "cluster.mvs --cluster shop",
     1,
-    /since 2026\S+ \(0 seconds ago\), run `milvusc apply cluster.mvs --cluster shop --rollback`/,
+    /2026\S+ \(0 seconds.*`milvusc apply cluster.mvs --cluster shop --rollback`/,
   );
-  await expectNoChange(
-    world,
-    "--rollback --dry-run",
-    0,
-    /since 2026\S+ \(0 seconds ago\) will be lost. Users, roles and passwords/,
-  );
+  const plan = await expectNoChange(world, "--rollback --dry-run", 0, /2026\S+ \(0 seconds/);
+  expect(linesWith(plan, "(0 seconds")).toMatchSnapshot();
 
   putCopy(world, "changed", "5Gi");
   await expectNoChange(world, "--rollback --yes", 1, /data-etcd-0 was 5Gi.* 10Gi/);
 
   putCopy(world, "restored");
-  await expectNoChange(
+  const refusal = await expectNoChange(
     world,
     "--rollback --yes",
     1,
-    /already used.*`milvus 2.6.27`.*code: missing-copy/s,
+    /`milvus 2.6.27`.*code: missing-copy/s,
   );
+  expect(linesWith(refusal, /^refused: /)).toMatchSnapshot();
   expect((await world.apply()).said).not.toContain("--rollback");
 });
 
@@ -221,7 +221,8 @@ test.each([
   await world.apply([...words, "--yes"]);
   world.edit(after);
   const { exit, said } = await world.apply([...words, "--move", "--dry-run"]);
-  expect([exit, said]).toEqual([0, expect.stringContaining("currently in shop_")]);
+  expect(exit).toBe(0);
+  expect(linesWith(said, / shop_/)).toMatchSnapshot();
 });
 
 test("`upgrade --to` after the edit leads to a plan of apply", async () => {
@@ -252,7 +253,8 @@ test("an old tag does not hide a ready copy", async () => {
 test("after a plain downgrade, the advised upgrade keeps the copy", async () => {
   const world = await upgraded("k8s", "2.6.26", "3.0.6");
   putCopy(world, "changed");
-  await expectNoChange(world, "--yes", 1, /existing rollback copy.*--upgrade in-place/);
+  const refusal = await expectNoChange(world, "--yes", 1, /--upgrade in-place/);
+  expect(linesWith(refusal, "--upgrade in-place")).toMatchSnapshot();
   await expectNoChange(world, "--upgrade in-place --dry-run", 0);
 });
 

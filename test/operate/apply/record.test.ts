@@ -7,6 +7,7 @@ import { run } from "../../../src/cli/run.ts";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
 import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
+import { headingOf, linesWith } from "../../support/printed.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 const recordTitle = "ConfigMap milvusc-record-shop";
@@ -117,7 +118,7 @@ describe.each(targets)("%s", (target) => {
     world.clone(withVersion("3.0.6"));
     const [, version] = /with\s+`milvus\s([\d.]+)`/.exec((await world.apply()).errors);
     world.clone(withVersion(version));
-    expect((await succeed(world)).output).toContain("start again with its existing data");
+    expect(headingOf((await succeed(world)).output)).toMatchSnapshot();
   });
 
   test("--upgrade in-place gives a stopped cluster another series, and records it", async () => {
@@ -132,12 +133,16 @@ describe.each(targets)("%s", (target) => {
     const world = stop(await installed(base));
     world.edit(withVersion("3.0.6"));
     await run(["build"], world.host);
-    const advice = /generated \S+ has 3.0.6, but milvusc's saved state has 2.6.27 If Milvus 3.0.6 /;
-    const say = async (...words) => (await world.apply(words)).errors.replace(/\s+/g, " ");
-    expect(await say("--yes")).toMatch(advice);
-    expect(await say("--yes", "--upgrade", "copy")).toMatch(advice);
+
+    async function expectAdvice(...words) {
+      const { errors } = await world.apply(words);
+      expect(errors).toMatch(/3\.0\.6.*2\.6\.27.*3\.0\.6/s);
+      expect(linesWith(errors, "3.0.6")).toMatchSnapshot();
+    }
+    await expectAdvice("--yes");
+    await expectAdvice("--yes", "--upgrade", "copy");
     world.edit(base);
-    expect(await say("--yes", "--upgrade", "in-place")).toMatch(advice);
+    await expectAdvice("--yes", "--upgrade", "in-place");
 
     world.clone(base);
     await run(["build", "--new-cluster"], world.host);
@@ -155,7 +160,7 @@ describe.each(targets)("%s", (target) => {
   test("a patch of a stopped cluster says that there is no way back", async () => {
     const world = stop(await installed(base));
     world.edit(withVersion("2.6.28"));
-    expect((await world.apply(["--dry-run"])).output).toContain("go back to 2.6.27");
+    expect(linesWith((await world.apply(["--dry-run"])).output, "2.6.27")).toMatchSnapshot();
   });
 
   test("once the data is deleted, any program installs, also beside earlier output", async () => {
@@ -165,7 +170,7 @@ describe.each(targets)("%s", (target) => {
         version: "2.5.27",
       }),
     );
-    expect((await succeed(world)).output).toContain("this is a new cluster");
+    expect(headingOf((await succeed(world)).output)).toMatchSnapshot();
     expect(readRecord(world)).not.toContain("k3y");
   });
 
@@ -174,7 +179,7 @@ describe.each(targets)("%s", (target) => {
     world.edit(withVersion("3.0.6"));
     expect(await verdict(world)).toBe("other-milvus-line");
     world.clone(base);
-    expect((await succeed(world)).output).toContain("existing data from an unknown Milvus version");
+    expect(headingOf((await succeed(world)).output)).toMatchSnapshot();
   });
 
   test("a cluster without a record gets one, and nothing else changes", async () => {
@@ -428,15 +433,13 @@ test("after a plain start on the old location of a move, each location needs an 
   expect(await verdict(world, program("compose"))).toBe("outdated-data");
 
   world.clone(program("compose", "", { block: 'data etcd "moved"' }));
-  expect((await world.apply(["--move", "--dry-run"])).errors).toContain(
-    "To return to the migrated data",
-  );
+  expect((await world.apply(["--move", "--dry-run"])).errors).toMatchSnapshot();
 
   world.clone(program("compose"));
   expect((await world.destroy(["--yes"])).exit).toBe(0);
   expect(await verdict(world)).toBe("outdated-data");
   world.clone(program("compose", "", { block: 'data etcd "moved"' }));
-  expect((await world.apply()).errors).toContain("To return to the migrated data");
+  expect((await world.apply()).errors).toMatchSnapshot();
 });
 
 test.each([
@@ -541,10 +544,10 @@ test("the refusal says if plain commands have changed the stores, and not the pr
   const wrong = program("compose", "config { minio.bucketName wrong }");
   const edited = world.copy();
   edited.clone(wrong);
-  expect((await edited.apply()).errors).not.toContain("installed different ones");
+  expect((await edited.apply()).errors).toMatchSnapshot("the cluster file was edited");
 
   world.docker.containers = (await installed(wrong)).docker.containers;
-  expect((await world.apply()).errors).toContain("installed different ones");
+  expect((await world.apply()).errors).toMatchSnapshot("the containers were replaced");
 });
 
 test("a patch release says whether its rows were compared", async () => {

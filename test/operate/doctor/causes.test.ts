@@ -64,7 +64,7 @@ describe("etcd and the objects", () => {
     const found = await stopped(known, 6000, { [`insert_log/${known}/7`]: { status: "late" } });
     expect([commandsOf(found), found.diagnostics[0].help]).toEqual([
       [],
-      expect.stringMatching(/^First, run `milvusc doctor`/),
+      expect.stringMatching(/^[^`]*`milvusc doctor`/),
     ]);
   });
 

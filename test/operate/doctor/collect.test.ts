@@ -1,4 +1,5 @@
 /** The collector: which commands it runs, what it keeps, and what it says when it gets no answer. */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../../src/base/host/machine.ts";
@@ -14,6 +15,7 @@ import {
 import { createDigest } from "../../../src/operate/doctor/logs.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf, linesWith } from "../../support/printed.ts";
 import { docker, inspected, observeWith } from "./support.ts";
 
 const reportOf = async (seen) => renderReport(await analyse(seen), { colour: false, ascii: false });
@@ -279,7 +281,7 @@ describe("what cannot be looked at", () => {
   test("an engine that hangs", async () => {
     const { seen } = await observeWith(() => ({ status: "late" }), [], { files });
     expect((await analyse(seen)).status).toBe("unseen");
-    expect(await reportOf(seen)).toContain("the containers: docker timed out");
+    expect(linesWith(await reportOf(seen), ": docker ")).toMatchSnapshot();
   });
 
   test("a log that cannot be read is listed", async () => {
@@ -290,20 +292,21 @@ describe("what cannot be looked at", () => {
       [],
       { files },
     );
-    expect(await reportOf(seen)).toMatch(
-      /standalone: configured logging driver.*in the checks that ran/s,
-    );
+    const report = await reportOf(seen);
+    expect(report).toContain(`standalone: ${refusal.errors}`);
+    expect(lastLineOf(report)).toMatchSnapshot();
   });
 
   test("exit code 2 without an engine, and without a deployment", async () => {
     const { exit, output } = await milvusc(["doctor"], { files });
-    expect([exit, output]).toEqual([2, expect.stringContaining("docker isn't installed")]);
+    expect(exit).toBe(2);
+    expect(linesWith(output, ": docker ")).toMatchSnapshot();
     const elsewhere = observeWith(docker(containers()), ["other"], {
       files: { "other/notes.txt": "" },
     });
     await expect(elsewhere).rejects.toMatchObject({
       name: "UsageError",
-      help: expect.stringContaining("Milvus is in work"),
+      help: expect.stringMatching(/ work\b/),
     });
   });
 });
@@ -349,7 +352,7 @@ describe("finding the deployment", () => {
     const more = "services: {standalone: {mem_limit: 4g}}\n";
     const { seen } = await observeWith(docker(all), [], { files: { ...files, "more.yaml": more } });
     expect(seen.files.main.map(({ name }) => name)).toEqual(["compose.yaml", "more.yaml"]);
-    expect(await reportOf(seen)).toContain("memory allocation changed");
+    expect(linesWith(await reportOf(seen), /"standalone".*memory/)).toMatchSnapshot();
   });
 
   test("the values that Compose was given with --env-file", async () => {

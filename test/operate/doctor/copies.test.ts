@@ -116,11 +116,13 @@ test.each([
 test.each([
   [{ exit: 1 }, /curl .*gRPC/],
   [{ code: 1401, message: "not permitted" }, /not permitted/],
-  [{ exit: 28 }, /ran out of time/],
+  [{ exit: 28 }, /^out-of-time: /],
 ])("after %j, nothing passes for whole", async (GetQuerySegmentInfo, objection) => {
   const found = await look({ collections: books([both]), answers: { GetQuerySegmentInfo } });
   expect(summary(found)).toBe("running");
-  expect(againstDrain(found)).toMatch(objection);
+  expect(`${findObjection(found, "before-drain")?.code}: ${againstDrain(found)}`).toMatch(
+    objection,
+  );
 });
 
 const many = (count, database = () => "default") =>
@@ -169,7 +171,7 @@ test.each([0, 29, 30, 61, 99])(
 
 test.each([
   [[], undefined],
-  [["--timeout", "24s"], "the checks ran out of time"],
+  [["--timeout", "24s"], "out-of-time"],
 ])(
   "1,000 collections take four requests each, and all the time that %j leaves",
   async (limit, objection) => {
@@ -184,7 +186,7 @@ test.each([
       {},
       { options, words: ["--before-drain", ...limit] },
     );
-    expect(againstDrain(found)).toBe(objection);
+    expect(findObjection(found, "before-drain")?.code).toBe(objection);
     expect(found.milvus.requests.length + found.milvus.calls.length).toBeLessThan(4010);
   },
 );

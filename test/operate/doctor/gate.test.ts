@@ -7,16 +7,17 @@ import { codesByImpact } from "../../../src/operate/doctor/impacts.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
 import { describeVerdict, findObjection, verdictOf } from "../../../src/operate/doctor/verdict.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../../support/printed.ts";
 import { examine } from "./cluster.ts";
 import { reply } from "./milvus.ts";
 import { createCluster } from "./nodes.ts";
 import { savedText } from "./support.ts";
 
 test.each([
-  ["ready.requests", {}, 0, 0, /^$/],
-  ["ready.requests", { ranOutOfTime: true }, 0, 1, /ran out of time/],
-  ["ready.requests", { containers: undefined }, 2, 2, /^$/],
-  ["ready.inside", {}, 0, 0, /^$/],
+  ["ready.requests", {}, 0, 0],
+  ["ready.requests", { ranOutOfTime: true }, 0, 1],
+  ["ready.requests", { containers: undefined }, 2, 2],
+  ["ready.inside", {}, 0, 0],
   [
     "ready.requests",
     {
@@ -26,28 +27,25 @@ test.each([
     },
     0,
     1,
-    /every object/,
   ],
-  ["running.login", {}, 0, 1, /--token-env/],
-  ["stopped", {}, 0, 1, /is stopped/],
-  ["0.4/absent", {}, 0, 1, /been started/],
-  ["denied-writes", {}, 1, 1, /^$/],
-])(
-  "%s with %j exits with %i, and under --strict with %i",
-  async (name, change, usual, strict, reason) => {
-    const files = { "a.json": JSON.stringify({ ...JSON.parse(savedText(name)), ...change }) };
-    const run = (...more) =>
-      milvusc(["doctor", "--from", "a.json", "--format=json", ...more], { files });
-    const { exit, output } = await run();
-    expect(exit).toBe(usual);
-    for (const gate of ["--strict", "--before-drain"])
-      expect(await run(gate)).toMatchObject({
-        exit: strict,
-        output,
-        errors: expect.stringMatching(reason),
-      });
-  },
-);
+  ["running.login", {}, 0, 1],
+  ["stopped", {}, 0, 1],
+  ["0.4/absent", {}, 0, 1],
+  ["denied-writes", {}, 1, 1],
+])("%s with %j exits with %i, and under --strict with %i", async (name, change, usual, strict) => {
+  const files = { "a.json": JSON.stringify({ ...JSON.parse(savedText(name)), ...change }) };
+  const run = (...more) =>
+    milvusc(["doctor", "--from", "a.json", "--format=json", ...more], { files });
+  const { exit, output } = await run();
+  expect(exit).toBe(usual);
+  for (const gate of ["--strict", "--before-drain"]) {
+    const ran = await run(gate);
+    expect(ran).toMatchObject({ exit: strict, output });
+    // The gate gives a reason only if it changes the exit code.
+    if (strict === usual) expect(ran.errors).toBe("");
+    else expect(linesWith(ran.errors, gate)).toMatchSnapshot();
+  }
+});
 
 async function isDrainBlocked(change: object): Promise<boolean> {
   const saved = JSON.stringify({ ...JSON.parse(savedText("ready.requests")), ...change });

@@ -209,12 +209,9 @@ describe("an empty etcd beside minio(4)", () => {
 
   test("with too few drives, or without the files, the report says that it has not compared", async () => {
     const { notLookedAt, seen } = await withDrives([[id], [id], undefined, undefined]);
-    expect(notLookedAt).toContainEqual(
-      expect.objectContaining({
-        code: "matching-stores",
-        why: expect.stringContaining("read both"),
-      }),
-    );
+    const gaps = notLookedAt.filter(({ code }) => code === "matching-stores");
+    expect(gaps).toHaveLength(1);
+    expect(gaps[0].why).toMatchSnapshot();
     expect((await analyse({ ...seen, files: undefined })).notLookedAt).toContainEqual(
       expect.objectContaining({ code: "matching-stores", why: expect.stringContaining("files") }),
     );

@@ -1,8 +1,10 @@
 /** The doctor asks as a client asks: reads, `--write`, the login and the address. */
+
 import { describe, expect, test } from "vitest";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf, linesWith } from "../../support/printed.ts";
 import { examine, isHealthy, listing, logOfMilvus, metrics, summary } from "./cluster.ts";
 import { clock, collection, createMilvus, reply } from "./milvus.ts";
 import { observeWith } from "./support.ts";
@@ -51,7 +53,9 @@ describe.each([
     expect(routesOf(found).join(" ")).not.toMatch(/create|insert|flush|\/load|drop/);
     expect(printObservations(found.seen)).not.toMatch(/4711|books|isbn|idle/);
     expect(found.calls.join()).not.toContain("/api/v1/");
-    expect((await printed(found)).output).toMatch(/doctor --write.*\nMilvus is ready/);
+    const { output } = await printed(found);
+    expect(output).toMatch(/doctor --write.*\n.*\n$/);
+    expect(lastLineOf(output)).toMatchSnapshot();
   });
 
   test("--write passes each step that the version has, and leaves nothing", async () => {
@@ -297,10 +301,9 @@ describe("--write", () => {
     const found = await observeWith(() => "", ["--write"], {
       files: { "a.mvs": "cluster shop standalone < milvus 2.6.27 >" },
     });
-    expect(await printed(found)).toMatchObject({
-      exit: 2,
-      output: expect.stringMatching(/unknown +writes .*isn't running/),
-    });
+    const { exit, output } = await printed(found);
+    expect(exit).toBe(2);
+    expect(linesWith(output, /unknown +writes /)).toMatchSnapshot();
   });
 });
 

@@ -1,4 +1,5 @@
 /** Faults that the live tests cannot cause, put into the observations of a healthy cluster. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { signatures } from "../../../src/compiler/catalog/signatures.ts";
@@ -7,6 +8,7 @@ import { createDigest } from "../../../src/operate/doctor/logs.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
 import { allCodes } from "../../../src/review/codes.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf } from "../../support/printed.ts";
 import { examine, logOfMilvus } from "./cluster.ts";
 import { savedNames, savedText } from "./support.ts";
 
@@ -449,8 +451,8 @@ test("a doctor that ran out of time gives no all-clear, also for a file of an ea
   for (const saved of [seen, format1]) {
     const files = { "seen.json": JSON.stringify(saved) };
     const { output } = await milvusc(["doctor", "--from", "seen.json"], { files });
-    expect(output).toContain("milvusc doctor --timeout");
-    expect(output).not.toContain("No problems");
+    expect(lastLineOf(output)).toContain("milvusc doctor --timeout");
+    expect(lastLineOf(output)).toMatchSnapshot();
   }
 });
 

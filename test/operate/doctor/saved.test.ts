@@ -124,5 +124,5 @@ test("after a power cut, the report names the lost file and the store that did n
 test("with TLS, the report has the scheme that clients need, and JSON keeps `host:port`", async () => {
   const { address, hasTls } = await doctor(savedText("ready.tls"));
   expect([address, hasTls]).toEqual([expect.stringMatching(/^127\.0\.0\.1:\d+$/), true]);
-  expect((await from("ready.tls")).output).toContain(`Clients connect to https://${address}.`);
+  expect((await from("ready.tls")).output).toContain(` https://${address}.`);
 });

@@ -1,10 +1,12 @@
 /** What the doctor reads and prints after an `apply` that changes nothing. */
+
 import { expect, test } from "vitest";
 import { givesDoubt } from "../../../src/operate/doctor/collect/needed-logs.ts";
 import { givenOf, readFileView } from "../../../src/operate/doctor/files.ts";
 import { renderReport, renderSummary } from "../../../src/operate/doctor/report.ts";
 import { runningView } from "../../../src/operate/doctor/running.ts";
 import { systemOf } from "../../../src/operate/doctor/system.ts";
+import { linesWith } from "../../support/printed.ts";
 import { examine, summary } from "./cluster.ts";
 import { reply } from "./milvus.ts";
 import { savedNames, savedText } from "./support.ts";
@@ -50,10 +52,9 @@ test("the summary has two lines, and one more for each finding", async () => {
       .trim()
       .split("\n");
 
-  expect(await linesOf({})).toEqual([
-    expect.stringContaining("`milvusc doctor`"),
-    expect.stringMatching(/^Milvus is ready\. No problems found/),
-  ]);
+  const lines = await linesOf({});
+  expect(lines).toEqual([expect.stringContaining("`milvusc doctor`"), expect.any(String)]);
+  expect(lines[1]).toMatchSnapshot();
   const [finding, ...rest] = await linesOf({ options: {}, log: ["[WARN] Slow etcd operation"] });
   expect([finding, rest.length]).toEqual([expect.stringContaining("[slow-etcd-disk]"), 2]);
 });
@@ -61,7 +62,6 @@ test("the summary has two lines, and one more for each finding", async () => {
 test("many checks that fail for one cause are counted", async () => {
   const why = "kubectl did not answer in time";
   const notLookedAt = Array.from({ length: 29 }, (_, n) => ({ what: `the log of pod-${n}`, why }));
-  expect(renderReport({ ...(await examine({})), notLookedAt }, style)).toContain(
-    `\n  29 checks, including the log of pod-0: ${why}\n`,
-  );
+  const report = renderReport({ ...(await examine({})), notLookedAt }, style);
+  expect(linesWith(report, why)).toMatch(new RegExp(`^29 .*the log of pod-0: ${why}$`));
 });

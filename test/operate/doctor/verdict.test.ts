@@ -12,6 +12,7 @@ import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText } from "../../support/compile.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { lastLineOf } from "../../support/printed.ts";
 import { distribute, examine } from "./cluster.ts";
 import { collection } from "./milvus.ts";
 import { savedNames, savedText } from "./support.ts";
@@ -80,7 +81,6 @@ const cases = [
   ...mutate("distributed", gapsOfCopies, { hasGap: true }),
 ];
 
-const lastLineOf = (text: string): string => text.trimEnd().split("\n").at(-1);
 const runDoctor = (text: string, gate: string) =>
   milvusc(["doctor", "--from", "seen.json", gate], { files: { "seen.json": text } });
 
@@ -109,6 +109,8 @@ async function endApply(text: string, isUnchanged: boolean) {
   return { hasSucceeded: outcome !== "failed", lastLine: lastLineOf(host.written.output) };
 }
 
+// The property reads the last line as a user would. These are the only words that it depends on.
+const allClear = "No problems found";
 const namesGap = /Not checked: |ran out of time/;
 const namesFailure = /\d errors?\b|Requests may fail|still starting/;
 
@@ -130,7 +132,7 @@ test.each(cases)("%s", async (_, text, truth) => {
     if (hasSucceeded) lastLines.push(lastLine);
   }
   for (const lastLine of lastLines) {
-    expect(lastLine).not.toMatch(/No problems found\.$/);
+    expect(lastLine.endsWith(`${allClear}.`), lastLine).toBe(false);
     if (hasGap) expect(lastLine).toMatch(namesGap);
     if (hasFailure) expect(lastLine).toMatch(namesFailure);
   }
@@ -139,8 +141,7 @@ test.each(cases)("%s", async (_, text, truth) => {
 test.each(Object.entries(healthy))("a healthy %s cluster passes", async (_, text) => {
   for (const gate of ["--strict", "--before-drain"])
     expect(await runDoctor(text, gate)).toMatchObject({ exit: 0, errors: "" });
-  expect(await endApply(text, false)).toEqual({
-    hasSucceeded: true,
-    lastLine: expect.stringMatching(/^Milvus is ready\. No problems found/),
-  });
+  const { hasSucceeded, lastLine } = await endApply(text, false);
+  expect([hasSucceeded, lastLine]).toEqual([true, expect.stringContaining(allClear)]);
+  expect(lastLine).toMatchSnapshot();
 });

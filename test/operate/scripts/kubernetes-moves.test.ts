@@ -126,32 +126,29 @@ test("from Compose, another folder is refused with the way on", async () => {
 const fast = "storage-class fast";
 
 test.each([
-  ["etcd of a chart", on("helm"), on("helm", "", "storage etcd(3)"), "no safe way"],
+  ["etcd of a chart", on("helm"), on("helm", "", "storage etcd(3)")],
   [
     "MinIO of the operator",
     on("operator"),
     on("operator", "", "storage woodpecker, minio(4) { sync on; heal on }"),
-    "no safe way",
   ],
-  ["no class any more with Helm", on("helm", fast), on("helm"), "kubectl get storageclass"],
-  ["a class and a version", on("k8s"), on("k8s", fast).replace("2.6.27", "2.6.26"), "two steps"],
-  [
-    "replicas and the mode",
-    on("k8s"),
-    on("k8s", "", "storage etcd(3)", "distributed"),
-    "two steps",
-  ],
-  ["another namespace", on("k8s"), on("k8s", "namespace b"), "use a backup"],
-  ["from Compose to other stores", on("compose"), on("k8s", "", "storage etcd(3)"), "two steps"],
-  ["from Compose to Helm", on("compose"), on("helm"), "use a backup"],
+  ["no class any more with Helm", on("helm", fast), on("helm")],
+  ["a class and a version", on("k8s"), on("k8s", fast).replace("2.6.27", "2.6.26")],
+  ["replicas and the mode", on("k8s"), on("k8s", "", "storage etcd(3)", "distributed")],
+  ["another namespace", on("k8s"), on("k8s", "namespace b")],
+  ["from Compose to other stores", on("compose"), on("k8s", "", "storage etcd(3)")],
+  ["from Compose to Helm", on("compose"), on("helm")],
   ...["pulsar", "kafka"].map((queue) => [
     `${queue} from Compose`,
     ...["compose", "k8s"].map((target) => on(target, "", `storage ${queue}`)),
-    "use a backup",
   ]),
-])("no script: %s", async (_, before, after, advice) => {
+])("no script: %s", async (_, before, after) => {
   const { files, errors } = await scriptedPlainly(before, after);
-  expect([files["move.sh"], errors]).toEqual([undefined, expect.stringContaining(advice)]);
+  expect(files["move.sh"]).toBeUndefined();
+  // The steps follow the diagnostics of a refused build. A warning has them in its help.
+  const [, steps] =
+    /^\d+ errors?\b.*?\n(.*)\n\n/ms.exec(errors) ?? /= help: (.* 1\. .*)/.exec(errors);
+  expect(steps).toMatchSnapshot();
 });
 
 test("the opening plan names what is copied and deleted", async () => {
@@ -160,7 +157,7 @@ test("the opening plan names what is copied and deleted", async () => {
     on("k8s", "storage-class minio fast", "storage woodpecker, minio(4) { sync on; heal on }"),
   );
   const [plan] = files["move.sh"].split("set -e");
-  expect(plan).toMatch(/DELETES.*\n# {3}statefulset\/minio with its PVCs/);
+  expect(plan).toMatch(/DELETES.*\n# {3}statefulset\/minio .*PVCs/);
   expect(plan).not.toContain("PVC data-minio");
 });
 

@@ -1,7 +1,9 @@
 /** The commands that remove a cluster, and those that enlarge its claims. */
+
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../../support/printed.ts";
 import { build, run } from "./machine.ts";
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
@@ -39,7 +41,8 @@ test("without the only cluster, a build prints the commands and deletes no file"
 test("a program that never had a cluster is still a mistake", async () => {
   const { files } = await build(cluster(""), { name: "other.mvs" });
   const { exit, errors } = await build("", { files });
-  expect([exit, errors]).toEqual([2, expect.stringContaining("no cluster found")]);
+  expect(exit).toBe(2);
+  expect(errors).toMatchSnapshot();
 });
 
 test.each(["helm", "operator"])("%s: each object of the files is deleted", async (target) => {
@@ -68,7 +71,8 @@ test("a renamed cluster keeps the objects that it has taken over", async () => {
   const renamed = cluster(`${body}; allow data-left-behind "empty"`, "standalone", "b");
   const { errors } = await afterEdit("helm", cluster(body), renamed);
   expect(errors).toContain("networkpolicy/a-etcd");
-  expect(errors.split("will keep running until")[1]).not.toContain("cronjob/backup");
+  expect(linesWith(errors, "networkpolicy/a-etcd")).toMatch(/^delete_own /);
+  expect(linesWith(errors, /delete/)).not.toContain("cronjob/backup");
 });
 
 test.each([
@@ -111,7 +115,7 @@ test("YAML gets the plain steps for a larger disk, and a narrow terminal does no
     isTerminal: true,
     columns: 60,
   });
-  expect(output).toContain("Resize the PVCs");
+  expect(linesWith(output, /^ {4}.*PVCs/)).toMatchSnapshot();
   expect(output).toMatch(/^ +`kubectl --namespace a delete statefulset\/etcd --cascade=orphan`,$/m);
 });
 
@@ -136,10 +140,9 @@ test.each(["k8s", "helm", "operator"])(
   async (target) => {
     const body = "storage etcd { disk off }";
     const { old, stop, erase } = await removed(target, cluster(body));
-    expect(run({ old, now: {} }, [stop])).toEqual({
-      status: 1,
-      output: expect.stringContaining("has no PVC"),
-    });
+    const { status, output } = run({ old, now: {} }, [stop]);
+    expect(status).toBe(1);
+    expect(output).toMatchSnapshot();
     expect(stop).not.toContain("kubectl");
     expect(erase).toContain("delete_own networkpolicy/");
   },

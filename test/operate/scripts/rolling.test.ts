@@ -1,9 +1,11 @@
 /** `milvusc upgrade --rolling`: when there is a plan, what it says, and its commands in a shell. */
+
 import { describe, expect, test } from "vitest";
 import { shellWord } from "../../../src/base/text/shell.ts";
 import { roles, upgradeOrder } from "../../../src/compiler/catalog/milvus/roles.ts";
 import { lineOf } from "../../../src/compiler/catalog/version.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf } from "../../support/printed.ts";
 import { build, run } from "./machine.ts";
 import { upgradeScript, withoutCluster } from "./upgrade-scripts.ts";
 
@@ -84,18 +86,18 @@ test("the plan says if a backup cannot lead back to the old version", async () =
   expect(await notesFrom("2.6.12")).not.toMatch(/milvus-backup.* 2\.6\.12 /);
 });
 
-test.each([
-  ["", "order: mixcoord,"],
-  ["log-files { claim logs }", "in no particular order"],
-])("the operator's plan for Milvus 3.0 with `%s` says: %s", async (more, said) => {
-  const { steps } = await plan(
-    cluster("3.0.4", `mixcoord x2; ${more}`),
-    "3.0.6",
-    "operator",
-    "--rolling",
-  );
-  expect(steps[2].notes[0]).toContain(said);
-});
+test.each(["", "log-files { claim logs }"])(
+  "the operator's plan for Milvus 3.0 with `%s` says in which order pods are replaced",
+  async (more) => {
+    const { steps } = await plan(
+      cluster("3.0.4", `mixcoord x2; ${more}`),
+      "3.0.6",
+      "operator",
+      "--rolling",
+    );
+    expect(steps[2].notes[0]).toMatchSnapshot();
+  },
+);
 
 test("both plans name the doctor in the step that needs the new image", async () => {
   for (const options of [[], ["--rolling"]]) {
@@ -130,9 +132,9 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
   const shell = (...lines) => run(files, [tools(), ...lines]).output;
 
   test("replace nothing after a backup that failed", () => {
-    expect(shell(`SUCCEEDED= ${save}`, replace)).toMatch(
-      /The backup failed.\nerror: run the backup step first.\n$/,
-    );
+    const lastLines = shell(`SUCCEEDED= ${save}`, replace).trimEnd().split("\n").slice(-2);
+    expect(lastLines[1]).toMatch(/^error: /);
+    expect(lastLines).toMatchSnapshot();
   });
 
   test("change nothing without the lock", () => {
@@ -163,11 +165,15 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
 
   test("keep the old files, and never scale, also if they stop at any request and run again", () => {
     const kept = "grep -oh 'Milvus 2.6.2[27]' .milvus-2.6.22/*.yaml | uniq";
+    const refusals = new Set();
     for (let request = 1, output = ""; !output.includes("ENDED"); request += 1) {
       output = shell(save, `KILL_AT=${request} ${replace} && echo ENDED`, replace, save, kept);
-      expect(output).toMatch(/the upgrade has already begun.*\nMilvus 2.6.22\n$/);
+      expect(lastLineOf(output)).toBe("Milvus 2.6.22");
       expect(output).not.toContain("scale");
+      refusals.add(output.trimEnd().split("\n").at(-2));
     }
+    expect(refusals.size).toBe(1);
+    expect([...refusals][0]).toMatchSnapshot();
   });
 
   const [old, now] = ["2.6.22", "2.6.27"].map((one) => `milvusdb/milvus:v${one}`);
@@ -177,9 +183,9 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
     const cancelled = (pods) =>
       shell(save, replace, "echo CANCEL", `PODS='${pods}' ${cancel}`, running).split("CANCEL\n")[1];
     expect(cancelled(`${old} containerd://1\\n${now} \\n`)).toMatch(/apply.*\nMilvus 2.6.22\n$/s);
-    expect(cancelled(`${old} containerd://1\\n${now} containerd://2\\n`)).toMatch(
-      /^Cannot cancel.*\nMilvus 2.6.27\n$/,
-    );
+    const refused = cancelled(`${old} containerd://1\\n${now} containerd://2\\n`);
+    expect(refused).toMatch(/^.*\nMilvus 2.6.27\n$/);
+    expect(refused).toMatchSnapshot();
   });
 
   test("restore the backup into a new cluster of the old version, and leave this one alone", async () => {
@@ -189,9 +195,7 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
       `printf '\\nnightly-1\\n' | ${restore}`,
       "echo END; cat built a-new.mvs",
     ).split("END\n");
-    expect(said).toMatch(
-      /Create Secret d as described at the top of a-new.*restored a\/nightly-1\n/s,
-    );
+    expect(said).toMatch(/Secret d [^\n]*a-new.*restored a\/nightly-1\n/s);
     expect(said).not.toMatch(/namespace a\s/);
     const [words, ...program] = written.split("\n");
     const built = await milvusc(words.split(" "), {

@@ -1,6 +1,8 @@
 /** `--script`, and what a terminal shows in place of the commands. */
+
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { lastLineOf, linesWith } from "../../support/printed.ts";
 import { build, program } from "./machine.ts";
 import { buildWords, importWith, moves, scripted, switches } from "./scripts.ts";
 
@@ -13,7 +15,8 @@ async function edited() {
 test("a refused build writes only the script", async () => {
   const { exit, errors } = await scripted(before, after);
   expect(exit).toBe(1);
-  expect(errors).toMatch(/^No deployment files were written\.\n.*\ncreated move.sh\n$/ms);
+  expect(lastLineOf(errors)).toBe("created move.sh");
+  expect(errors.split("\n\n").at(-1)).toMatchSnapshot();
   expect(errors).not.toContain("docker");
 });
 
@@ -58,21 +61,17 @@ test("only a script that nobody has edited is replaced", async () => {
       files: { ...files, "a.mvs": program("storage etcd(3)"), "move.sh": text },
     });
   expect((await again(files["move.sh"])).errors).toContain("updated move.sh");
-  for (const [text, reason] of [
-    ["echo mine\n", "not written by --script"],
-    [`${files["move.sh"]}echo mine\n`, "edited"],
-  ]) {
+  for (const text of ["echo mine\n", `${files["move.sh"]}echo mine\n`]) {
     const ran = await again(text);
     expect([ran.exit, ran.files["move.sh"]]).toEqual([1, text]);
-    expect(ran.errors).toContain(reason);
+    expect(linesWith(ran.errors, "move.sh")).toMatchSnapshot();
   }
 });
 
 test("a link is not replaced, and no script takes the name of an emitted file", async () => {
   const options = { files: await edited(), links: { "move.sh": "elsewhere" } };
-  expect((await milvusc([...buildWords, "--script", "move.sh"], options)).errors).toContain(
-    "move.sh already exists",
-  );
+  const { errors } = await milvusc([...buildWords, "--script", "move.sh"], options);
+  expect(linesWith(errors, "move.sh")).toMatchSnapshot();
   for (const name of ["-", "backup.sh", "compose.next.yaml"])
     expect((await milvusc([...buildWords, "--script", name], options)).exit).toBe(2);
 });
@@ -148,8 +147,7 @@ test.each(Object.entries(switches).filter(([name]) => !name.includes("applicatio
       );
     }
     expect(ran.errors).toMatch(/created switch.sh\n$/);
-    if (hasWayBack)
-      expect(ran.errors).toMatch(/then run: sh switch.sh\n.*Run: sh switch.sh back\n/s);
+    if (hasWayBack) expect(ran.errors).toMatch(/: sh switch.sh\n.*: sh switch.sh back\n/s);
   },
 );
 
@@ -158,7 +156,7 @@ const out = ["--out", "cluster.mvs"];
 
 test("after an import on a terminal, the same command with --script works", async () => {
   const first = await importWith(compose, [...out, "--verbose"], { isTerminal: true });
-  expect(first.errors).toContain("run this command again with --script switch.sh");
+  expect(first.errors).toContain("--script switch.sh");
   expect(first.errors).not.toContain("(set -e");
   const again = (files) => importWith(compose, [...out, "--script", "switch.sh"], { files });
   expect((await again(first.files)).errors).toMatch(
@@ -168,7 +166,7 @@ test("after an import on a terminal, the same command with --script works", asyn
   const own = `${first.files["cluster.mvs"]}// mine\n`;
   const kept = await again({ ...first.files, "cluster.mvs": own });
   expect(kept.files["cluster.mvs"]).toBe(own);
-  expect(kept.errors).toContain("warning: cluster.mvs already exists");
+  expect(linesWith(kept.errors, /^warning: cluster\.mvs /)).toMatchSnapshot();
 });
 
 test("an import writes nothing if a file is in the way of its script", async () => {

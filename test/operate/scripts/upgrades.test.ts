@@ -37,9 +37,9 @@ describe.each(["k8s", "helm", "operator"])("the script for %s", async (target) =
   const version = `grep -oh -m1 "Milvus 2.[56]" ${main}`;
 
   test("upgrades nothing before the copy", () => {
-    expect(shell(step("upgrade"), calls)).toBe(
-      "error: there is no rollback copy yet. Run the copy step first.\ntake_lock\n",
-    );
+    const output = shell(step("upgrade"), calls);
+    expect(output).toMatch(/^error: .*\ntake_lock\n$/);
+    expect(output).toMatchSnapshot();
   });
 
   test.each(["", "cpoy", "copy cpoy"])("runs nothing for the arguments `%s`", (words) => {
@@ -50,7 +50,9 @@ describe.each(["k8s", "helm", "operator"])("the script for %s", async (target) =
     const callsAfter = (setup) => shell(step("copy"), forgetCalls, setup, step("upgrade"), calls);
     expect(callsAfter(":")).toContain("kubectl");
     expect(callsAfter('rm -r "$BUILT"')).not.toMatch(/kubectl|helm/);
-    expect(callsAfter('cp ./*.yaml "$BUILT"')).toMatch(/Edit the cluster file.*\n.*step_mark\n$/);
+    const [refusal, call] = callsAfter('cp ./*.yaml "$BUILT"').trimEnd().split("\n").slice(-2);
+    expect(call).toMatch(/step_mark$/);
+    expect(refusal).toMatchSnapshot();
   });
 
   test("deletes nothing in a rollback if the copy is missing", () => {

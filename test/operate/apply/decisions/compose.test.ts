@@ -109,7 +109,9 @@ describe("leftovers", () => {
     ["a copy of our labels", create("attu", {}, { name: "copy" })],
     ["a copy of our service", create("my-ui", { image: "zilliz/attu" })],
   ])("%s is named, and stays", (_, container) => {
-    expect(sort([container])).toEqual({ kept: [expect.stringContaining("can't confirm")] });
+    const sorted = sort([container]);
+    expect(sorted).toEqual({ kept: [expect.any(String)] });
+    expect(sorted.kept[0]).toMatchSnapshot();
   });
 
   test("labels prove own names, and a predecessor goes despite --no-prune", () => {

@@ -91,7 +91,7 @@ describe("a run", () => {
 
   test("ends at once on what cannot heal, and waits for the rest", async () => {
     await expect(createRun([stuck(true), done]).wait(true)).rejects.toThrow(
-      "etcd can't start: invalid image name",
+      /^etcd .*: invalid image name/,
     );
     await expect(createRun([stuck(false), done]).wait(true)).resolves.toBeUndefined();
   });
@@ -113,7 +113,7 @@ describe("a run", () => {
       action: "start-services",
       command: [],
     });
-    await expect(running).rejects.toThrow("etcd can't start");
+    await expect(running).rejects.toThrow(/^etcd .*: invalid image name/);
   });
 });
 

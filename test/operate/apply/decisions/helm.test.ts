@@ -50,7 +50,7 @@ describe("`helm history`", () => {
   });
 
   test.each(["[]", '[{"revision":"1"}]'])("that prints %s is a failure", async (output) => {
-    await expect(read(0, "", output)).rejects.toThrow("unexpected format");
+    await expect(read(0, "", output)).rejects.toThrowErrorMatchingSnapshot();
   });
 });
 

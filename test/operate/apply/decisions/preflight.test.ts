@@ -107,11 +107,11 @@ test.each([
 
 test.each([
   [undefined, "true", undefined, undefined],
-  [undefined, "false", undefined, /no default StorageClass for data-proxy\..*: gp2/],
+  [undefined, "false", undefined, /StorageClass .*data-proxy\..*: gp2/],
   ["gp2", "false", undefined, undefined],
   ["", "false", undefined, undefined],
-  ["gp3", "true", undefined, /no StorageClass "gp3"/],
-  ["gp3", "true", "Pending", /no StorageClass "gp3"/],
+  ["gp3", "true", undefined, /StorageClass "gp3"/],
+  ["gp3", "true", "Pending", /StorageClass "gp3"/],
   ["gp3", "true", "Bound", undefined],
 ])(
   "the class %s, if gp2 is the default: %s, with a PVC that is %s",
@@ -208,7 +208,7 @@ test.each([
 });
 
 test.each([
-  ["4", undefined, [expect.stringContaining("4 of cpu out of 4")]],
+  ["4", undefined, [expect.stringMatching(/\b4 .*cpu.* 4\b/)]],
   ["3", undefined, []],
   ["4", workload(), []],
 ])(

@@ -1,4 +1,5 @@
 /** What `apply` and `destroy` may delete on Kubernetes, and when. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
@@ -12,6 +13,7 @@ import {
 } from "../../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
 import { decideOwnership } from "../../../../src/operate/apply/kubernetes/pruning/ownership.ts";
 import { nameResource, titleOf } from "../../../../src/operate/running/kubernetes/objects.ts";
+import { linesWith } from "../../../support/printed.ts";
 import { emit, find, ownerOf, unmarked, withMetadata } from "./objects.ts";
 
 const everything = `querynode x2..4 { cpu 1 }; proxy x2; monitor; expose minio 9000; config { log.level warn }
@@ -107,9 +109,10 @@ describe("what has left the program", async () => {
   test("--no-prune names each, and removes nothing", () => {
     const { removed, kept } = sort(rich, plain, false);
     expect(removed).toEqual([]);
-    expect(new Set(kept)).toEqual(
-      new Set(sort(rich, plain).removed.map((title) => `${title}: you passed --no-prune`)),
+    expect(new Set(kept.map((line) => line.replace(/: .*--no-prune$/, "")))).toEqual(
+      new Set(sort(rich, plain).removed),
     );
+    for (const line of kept) expect(line).toContain("--no-prune");
   });
 
   test("stores with their policies, PVCs, Secrets and the record stay", () => {
@@ -121,9 +124,8 @@ describe("what has left the program", async () => {
     );
     const { removed, kept } = sort([...plain, ...marked], []);
     expect(removed.filter((title) => /etcd|minio|mine|data-check$/.test(title))).toEqual([]);
-    expect(kept).toEqual(
-      expect.arrayContaining(["StatefulSet etcd: contains data", "Secret mine: contains data"]),
-    );
+    for (const title of ["StatefulSet etcd", "Secret mine"])
+      expect(linesWith(kept.join("\n"), `${title}: `)).toMatchSnapshot();
   });
 
   test("so do a doubtful object, one of Flux, and a StatefulSet that would take its PVCs", () => {

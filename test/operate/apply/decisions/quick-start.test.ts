@@ -14,5 +14,5 @@ test.each([
 
   const { exit, said } = await world.apply(["--dry-run"]);
   expect(exit).toBe(0);
-  expect(/^warning: `quick-start on`.* you're using ([^,]+)/m.exec(said)?.[1]).toBe(engine);
+  expect(/^warning: `quick-start on`.* (\w+ \d+\.\d+\.\d+)/m.exec(said)?.[1]).toBe(engine);
 });

@@ -191,13 +191,14 @@ describe("MinIO", () => {
   });
 
   test.each([
-    ["MINIO_FS_OSYNC", "old ready, old ready, new electing", "can't join"],
-    ["MINIO_FS_OSYNC", "old ready, new electing, new ready", "heal its disk"],
-    ["GOGC", "old ready, old ready, new electing", "heal its disk"],
-  ])("with a new %s and %s, the member %s", (name, pods, reason) => {
+    ["MINIO_FS_OSYNC", "old ready, old ready, new electing"],
+    ["MINIO_FS_OSYNC", "old ready, new electing, new ready"],
+    ["GOGC", "old ready, old ready, new electing"],
+  ])("with a new %s and %s, the cause says what the member waits for", (name, pods) => {
     const env = [{ name: "HEAL_SERVICE", value: "minio" }];
     const { causes } = judge({ old: { env }, new: { env: [...env, { name, value: "on" }] } }, pods);
-    expect(causes).toMatchObject([{ reason: expect.stringContaining(reason) }]);
+    expect(causes).toHaveLength(1);
+    expect(causes[0].reason).toMatchSnapshot();
   });
 });
 

@@ -1,4 +1,5 @@
 /** When `apply` ends, and what it advises, for each course of the doctor's diagnoses. */
+
 import { expect, test } from "vitest";
 import { Output } from "../../../../src/cli/apply/output.ts";
 import { Timeout } from "../../../../src/operate/apply/carry-out.ts";
@@ -6,6 +7,7 @@ import { conclude } from "../../../../src/operate/apply/flow/conclusion.ts";
 import { Failure, Interruption } from "../../../../src/operate/running/tools.ts";
 import { compileText } from "../../../support/compile.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
+import { lastLineOf } from "../../../support/printed.ts";
 
 const [resolved] = compileText("cluster shop standalone < milvus 2.6.27 >").resolved;
 const collections = { loaded: ["a", "c"], loading: [], incomplete: [], isComplete: true };
@@ -62,8 +64,6 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
   const { output, errors } = host.written;
   return { ...conclusion, time, errors, said: output + errors };
 }
-
-const lastLineOf = (said: string) => said.trimEnd().split("\n").at(-1);
 
 /** Only the advice to undo a change has these words. Several tests below need them, so a rewording can't go unnoticed. */
 const advisesUndo = (said: string) => said.includes("revert your change to");
@@ -171,15 +171,15 @@ test("a load that failed before the edit is not blamed on it, and may be cured b
   expect(cured).toMatchObject({ outcome: "applied", time: 600 });
 });
 
-test.each([
-  [true, ["No longer loaded: c."]],
-  [false, null],
-])("a released collection is named, if the list is complete (%s)", async (isComplete, warning) => {
-  const released = { ...ready, collections: { ...collections, loaded: ["a"], isComplete } };
-  const result = await finish((time) => (time < 20 ? loading : released), { before: ready });
-  expect(result.outcome).toBe("applied");
-  expect(result.said.match(/No longer loaded: \w+\./g)).toEqual(warning);
-});
+test.each([true, false])(
+  "a released collection is named, if the list is complete (%s)",
+  async (isComplete) => {
+    const released = { ...ready, collections: { ...collections, loaded: ["a"], isComplete } };
+    const result = await finish((time) => (time < 20 ? loading : released), { before: ready });
+    expect(result.outcome).toBe("applied");
+    expect(result.said.match(/\b[abc](?=[.,]\s)/g)).toEqual(isComplete ? ["c"] : null);
+  },
+);
 
 test.each([
   [new Timeout("not ready after 1200 seconds: querynode"), false],

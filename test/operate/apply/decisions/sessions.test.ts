@@ -1,6 +1,8 @@
 /** Whole runs of `apply` that depend on no target: earlier output, manual steps, and what CI reads. */
+
 import { beforeAll, expect, test } from "vitest";
 import { milvuscOn } from "../../../support/command-line.ts";
+import { headingOf, linesWith } from "../../../support/printed.ts";
 import { program, World } from "../world.ts";
 
 const edited = (statements = "", options = {}) => program("k8s", statements, options);
@@ -41,9 +43,8 @@ test("output that was never applied refuses nothing", async () => {
 test("where nothing is installed, earlier output warns and protects the volumes", async () => {
   const world = new World(edited());
   await milvuscOn(world.host, ["build"]);
-  expect((await world.apply(["--dry-run"])).output).toMatch(
-    /new cluster\n.*\nwarning: this Milvus cluster has been built before/s,
-  );
+  const { output } = await world.apply(["--dry-run"]);
+  expect([headingOf(output), linesWith(output, /^warning: /)]).toMatchSnapshot();
 
   world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: "data-minio-0" } });
   world.edit(edited("config { minio.bucketName other }"));

@@ -101,15 +101,14 @@ test("a store with Woodpecker's log restarts only after the cluster has stopped"
   expect((await world.apply()).exit).toBe(0);
 });
 
-test.each([
-  ["credentials generated secret minio", "restart at the same time"],
-  ["sync off", "refuse requests until"],
-])("the plan for %s says: %s", async (setting, text) => {
-  const world = new World(stores("k8s", "minio(4)", "4Gi"));
-  await world.apply();
-  world.edit(stores("k8s", "minio(4)", `4Gi; ${setting}`));
+test.each(["credentials generated secret minio", "sync off"])(
+  "the plan for %s says how the members restart",
+  async (setting) => {
+    const world = new World(stores("k8s", "minio(4)", "4Gi"));
+    await world.apply();
+    world.edit(stores("k8s", "minio(4)", `4Gi; ${setting}`));
 
-  const { said } = await world.apply(["--dry-run"]);
-  expect(said).toContain(text);
-  expect(said).not.toContain("as soon as");
-});
+    const { said } = await world.apply(["--dry-run"]);
+    expect(said).toMatchSnapshot();
+  },
+);

@@ -1,5 +1,7 @@
 /** What `apply` does with the Secret of the operator's object store. test/oracles/charts/silo.test.ts asks the chart. */
+
 import { expect, test } from "vitest";
+import { lastLineOf } from "../../../support/printed.ts";
 import { program, World } from "../world.ts";
 
 const login = { accesskey: btoa("milvus"), secretkey: btoa("a long password") };
@@ -46,14 +48,17 @@ test.each([
     {},
   ],
   ["secret", "1.3.13", "code: missing-secret-key", login, {}],
-  ["secret", "1.3.13", "Milvus is running", { ...login, ...copies }, {}],
-  ["secret", "1.3.8", "Milvus is running", login, {}],
-  ["secret", "main", "whether the object store will start", login, {}],
+  ["secret", "1.3.13", undefined, { ...login, ...copies }, {}],
+  ["secret", "1.3.8", undefined, login, {}],
+  ["secret", "main", undefined, login, {}],
 ])(
-  "a %s keeps its values under operator %s: %s",
+  "a %s keeps its values under operator %s (%#)",
   async (credentials, version, text, data, added) => {
     const world = createWorld(credentials, version, data);
-    expect((await world.apply()).said).toContain(text);
+    const { said, output } = await world.apply();
+    if (text) expect(said).toContain(text);
+    else
+      expect([said.match(/^Not checked:\n(?: .*\n)+/m)?.[0], lastLineOf(output)]).toMatchSnapshot();
     expect(secretIn(world).data).toEqual({ ...data, ...added });
   },
 );

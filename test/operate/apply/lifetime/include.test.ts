@@ -1,5 +1,7 @@
 /** The project of an application that includes the output, in the cases that the property does not draw. */
+
 import { expect, test } from "vitest";
+import { headingOf } from "../../../support/printed.ts";
 import { Project } from "./project.ts";
 import { versions } from "./site.ts";
 
@@ -16,9 +18,7 @@ async function install(folder: string): Promise<Project> {
 
 test("a cluster that runs under its folder's name keeps that project", async () => {
   const site = await install("shop-1");
-  expect((await site.milvusc("apply --dry-run")).said).toContain(
-    "start again with its existing data",
-  );
+  expect(headingOf((await site.milvusc("apply --dry-run")).said)).toMatchSnapshot();
 
   site.rename("shop-2");
   for (const name of [undefined, "shop"]) {
@@ -34,14 +34,14 @@ test("a cluster that runs under its folder's name keeps that project", async () 
 test("COMPOSE_PROJECT_NAME in the shell starts no empty project", async () => {
   const site = await install("shop");
   site.world.host.variable = (name) => ({ COMPOSE_PROJECT_NAME: "other" })[name];
-  expect((await site.milvusc("apply")).said).toContain("Set COMPOSE_PROJECT_NAME to shop");
+  expect((await site.milvusc("apply")).said).toMatch(/refused: .*COMPOSE_PROJECT_NAME \w+ shop\b/s);
 });
 
 test("a second checkout gets its own project without an edit, and a renamed folder does not", async () => {
   const site = await install("shop");
   site.rename("clone");
   expect((await site.milvusc("apply --dry-run")).said).toMatch(
-    /refused: .*add COMPOSE_PROJECT_NAME=shop to \.env/s,
+    /refused: .*COMPOSE_PROJECT_NAME=shop [^\n]*\.env/s,
   );
 
   site.world.host.writeFile(".env", "COMPOSE_PROJECT_NAME=clone\n");

@@ -1,7 +1,9 @@
 /** The one `.env` of an application that includes the output. */
+
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { run } from "../../../../src/cli/run.ts";
+import { linesWith } from "../../../support/printed.ts";
 import { Docker } from "../docker.ts";
 import { program, World } from "../world.ts";
 
@@ -62,6 +64,6 @@ test("after a build, the password goes into the owner's .env, and comes back the
 test("a .env beside the emitted file keeps working, and the plan says who cannot read it", async () => {
   const { world, said } = await install({ "deploy/.env": "ROOT_PASSWORD=of-an-earlier-release\n" });
   expect(world.read(".", ".env")).toBeUndefined();
-  expect(said).toContain('service "app" won\'t receive a value for ROOT_PASSWORD');
+  expect(linesWith(said, /"app".*ROOT_PASSWORD/)).toMatchSnapshot();
   expect(said).toMatch(/sed .* deploy\/\.env\n/);
 });

@@ -1,7 +1,9 @@
 /** What `apply` checks before Milvus 2.6 stops for 3.0: the files of its new user, and the key for port 9091. */
+
 import { describe, expect, test } from "vitest";
 import { findDroppedProtections } from "../../../../src/operate/apply/record/protections.ts";
 import { milvusc } from "../../../support/command-line.ts";
+import { linesWith } from "../../../support/printed.ts";
 import { describeEngine, setUp } from "../refusals/example.ts";
 import { program, World } from "../world.ts";
 
@@ -121,7 +123,7 @@ describe("the key for port 9091", () => {
     const { files, output, errors } = await milvusc(["check", "--fix"], {
       files: { "cluster.mvs": text },
     });
-    expect(output + errors).toContain("does not protect port 9091");
+    expect(linesWith(output + errors, /^\w+\[.*9091/)).toMatchSnapshot();
     expect(files["cluster.mvs"]).toContain(oldKey);
   });
 });

@@ -41,7 +41,7 @@ describe.each(targets)("%s", (target) => {
     expect(milvus.stored).toBeUndefined();
 
     expect((await succeed(world)).output).toMatch(
-      /To see the password, run:\n {2}(?:sed|kubectl) .*\n(?:.*\n)*.*Milvus.*\n$/,
+      /:\n {2}(?:sed|kubectl) .*\n(?:.*\n)*.*Milvus.*\n$/,
     );
     const password = milvus.stored;
     expect(password).toMatch(/^m[\da-f]{32}$/);
@@ -171,7 +171,8 @@ test.each([
     expect(readLines()).toBeUndefined();
 
     const { steps, changed, said } = await succeed(world);
-    expect(steps).toEqual([expect.stringContaining("from the containers into deploy/.env")]);
+    expect(steps).toEqual([expect.stringContaining("deploy/.env")]);
+    expect(steps[0]).toMatchSnapshot();
     expect([readLines(), changed]).toEqual([lines, []]);
     expect(plan.said + said).not.toMatch(/m[\da-f]{32}|my own/);
   },

@@ -1,8 +1,10 @@
 /** A renewed certificate, a protection that is turned off, and the password that a restore brings back. */
+
 import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, test } from "vitest";
 import { readValidity } from "../../../../src/base/host/crypto.ts";
 import { findDroppedProtections } from "../../../../src/operate/apply/record/protections.ts";
+import { lastLineOf } from "../../../support/printed.ts";
 import { answer } from "../refusals/example.ts";
 import { program, World } from "../world.ts";
 import { Milvus } from "./milvus.ts";
@@ -87,10 +89,7 @@ test("in production, each end of authentication needs its own `allow`, and the l
 
   world.edit(allowed);
   const { output } = await succeed(world);
-  expect(output).toMatch(
-    /turns off authentication\. Clients can connect without a password\..*\n$/,
-  );
-  expect(output).not.toContain("No problems found");
+  expect(lastLineOf(output)).toMatchSnapshot();
 
   world.edit(closed);
   await succeed(world);

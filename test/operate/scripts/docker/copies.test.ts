@@ -1,5 +1,7 @@
 /** The life of a copy on Compose, in a saved script and as `milvusc apply` runs that script. */
+
 import { describe, expect, test } from "vitest";
+import { linesWith, messagesOf } from "../../../support/printed.ts";
 import { up } from "../machine.ts";
 import { inFolder, moveOf, plain, upgradeOf } from "./jobs.ts";
 import { machine } from "./machine.ts";
@@ -37,20 +39,18 @@ describe.each([
     expect(host.read(rows)).toBe("555\n");
 
     host.succeed(`milvusc build; ${up}`);
-    expect(host.run(run("rollback"))).toEqual({
-      status: 1,
-      output: expect.stringContaining("already used this copy"),
-    });
+    const { status, output } = host.run(run("rollback"));
+    expect(status).toBe(1);
+    expect(messagesOf(output)).toMatchSnapshot();
     expect([host.read(rows), host.isRunning()]).toEqual(["5556\n", true]);
   });
 
   test("the copy of a cancelled upgrade serves none", () => {
     const host = machine(plan);
     for (const steps of ["copy", "cancel"]) host.succeed(run(steps));
-    expect(host.run(run("rollback"))).toEqual({
-      status: 1,
-      output: expect.stringContaining("out of date"),
-    });
+    const { status, output } = host.run(run("rollback"));
+    expect(status).toBe(1);
+    expect(messagesOf(output)).toMatchSnapshot();
     expect(host.read(rows)).toBe("55\n");
   });
 });
@@ -60,14 +60,12 @@ test("a ready copy keeps a move out, and its rollback uses up later copies only"
   const states = ["2.5.9", "2.5.100"].map((version) => `volumes/a-${version}/state`);
   for (const state of states)
     host.succeed(`mkdir -p $(dirname ../${state})/complete; echo changed >../${state}`);
-  expect(host.run("sh move.sh")).toEqual({
-    status: 1,
-    output: expect.stringContaining("would prevent a rollback"),
-  });
+  const { status, output } = host.run("sh move.sh");
+  expect(status).toBe(1);
+  expect(messagesOf(output)).toMatchSnapshot();
 
-  expect(host.succeed("sh upgrade.sh copy rollback")).toMatch(
-    /since 2\S+ will be lost. Users and passwords/,
-  );
+  const rollback = messagesOf(host.succeed("sh upgrade.sh copy rollback"));
+  expect(linesWith(rollback, "TIME")).toMatchSnapshot();
   expect(states.map(host.read)).toEqual(["changed\n", "restored\n"]);
 });
 
@@ -91,10 +89,8 @@ test("nothing is erased beside a writer that has started after the first check",
   const erasure = plan.old["upgrade.sh"].replace("run_delete_copy ;;", "erase_location a_etcd ;;");
   const host = machine({ ...plan, old: { ...plan.old, "upgrade.sh": erasure } });
   const { output } = host.run("sh upgrade.sh delete-copy");
-  expect([output, host.read(rows)]).toEqual([
-    expect.stringContaining("can write to a_etcd"),
-    "5\n",
-  ]);
+  expect(host.read(rows)).toBe("5\n");
+  expect(linesWith(output, "a_etcd")).toMatchSnapshot();
 });
 
 test("a saved move outdates the record of `apply`, under the highest number of the engine", () => {

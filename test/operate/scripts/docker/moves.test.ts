@@ -1,8 +1,10 @@
 /** move.sh on Compose. interruptions.test.ts has faults at any request. */
+
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { patience } from "../../../generator/runs.ts";
 import { milvusc } from "../../../support/command-line.ts";
+import { lastLineOf, linesWith, messagesOf } from "../../../support/printed.ts";
 import { build, program, up } from "../machine.ts";
 import { buildWords, moves } from "../scripts.ts";
 import { atStart, inFolder, moveOf, plain, whileCopying } from "./jobs.ts";
@@ -18,10 +20,10 @@ test.each(["more members", "another name"])(
   async (name) => {
     const moved = await moveOf(...moves[name]);
     const one = machine(moved);
-    expect(one.succeed(`rm move.sh; ${moved.pasted}`)).toMatch(
-      /Step 3 of 4.*was migrated.*Milvus is running.\n$/s,
-    );
-    expect(one.succeed(moved.pasted)).toMatch(/no migration is in progress.\nMilvus is running/);
+    const output = one.succeed(`rm move.sh; ${moved.pasted}`);
+    expect(output).toContain("3 of 4");
+    expect(messagesOf(output.slice(output.indexOf("4 of 4")))).toMatchSnapshot();
+    expect(messagesOf(one.succeed(moved.pasted)).split("\n").slice(-2)).toMatchSnapshot();
     expect(one.succeed(`${up} && ${isNew} && echo compose.*`)).toBe(
       "compose.old.yaml compose.yaml\n",
     );
@@ -38,9 +40,7 @@ test(
     );
     const state = () => one.succeed('ls -A . "$VOLUMES" "$MARKERS"; cat "$SERVICES"/*');
     const before = state();
-    expect(one.succeed(`${move} check`)).toMatch(
-      /1 MiB to copy, in 3 files.\nEstimated downtime: \d+:\d\d/,
-    );
+    expect(one.succeed(`${move} check`)).toMatch(/\b1 MiB\b.*\b3 files.*\n.*: \d+:\d\d/);
     expect(state()).toBe(before);
   },
 );
@@ -86,9 +86,7 @@ describe("a hotfix with `docker update`", () => {
 
   test("is given up on request, and the second run needs no request", () => {
     const one = machine(simple);
-    expect(one.run(`${update}; ${move}`).output).toContain(
-      "  standalone: memory limit is 3072 MiB, but is not set in the files\n",
-    );
+    expect(one.run(`${update}; ${move}`).output).toMatch(/^ {2}standalone: memory .*3072 MiB/m);
 
     one.run(`OVERWRITE=1 ${move}`, { ON: whileCopying, FAULT: faults.kill });
     one.succeed(`${move} && ${isNew}`);
@@ -112,7 +110,7 @@ test("a script knows of an edit in a file that moves to another folder", async (
 
   expect(await scriptAfter((text) => text.replaceAll("\n", "\r\n"))).toContain("edited=''");
   expect(await scriptAfter((text) => text.replace("retries: 9", "retries: 8"))).toContain(
-    "edited='compose.yaml: it was edited",
+    "edited='compose.yaml: ",
   );
 });
 
@@ -154,27 +152,27 @@ test("copies on one disk must fit together", async () => {
   one.succeed(
     'for store in etcd minio; do head -c 1000000 /dev/urandom >"$VOLUMES/a_$store/file"; done',
   );
-  expect(one.run(`${room(1500)}; ${move}`).output).toMatch(/copy of minio.* needs 3 MiB/);
+  expect(one.run(`${room(1500)}; ${move}`).output).toMatch(/minio.* 3 MiB/);
 });
 
 test.each([
-  ["is short", ": >rows", /differs/],
-  ["has another byte", "echo 9 >rows", /differs/],
-  ["fails", "exit 1", /copying the files failed/],
-])("a copy that %s is not used, and `back` deletes it", (_, damage, said) => {
+  ["is short", ": >rows"],
+  ["has another byte", "echo 9 >rows"],
+  ["fails", "exit 1"],
+])("a copy that %s is not used, and `back` deletes it", (_, damage) => {
   const one = machine(simple);
   const { output } = one.run(`${damagingCopy(damage)}; ${move}`);
-  expect(output).toMatch(said);
-  expect(output).toMatch(/Milvus is down.\n.*sh move.sh\n.*sh move.sh back\n$/);
+  expect(messagesOf(output).split("\n").slice(-4)).toMatchSnapshot();
+  expect(output).toMatch(/\n.*sh move.sh\n.*sh move.sh back\n$/);
   one.succeed(`${elsewhere} back`);
   expect([one.isRunning(), one.list("volumes/new"), one.list("markers")]).toEqual([true, [], []]);
 });
 
 test("a copy is not used if Milvus has run meanwhile", () => {
   const FAULT = `${up}; docker compose stop`;
-  expect(machine(simple).run(move, { ON: "*rm -f /data/is", FAULT }).output).toContain(
-    "Something started Milvus",
-  );
+  const { status, output } = machine(simple).run(move, { ON: "*rm -f /data/is", FAULT });
+  expect(status).toBe(1);
+  expect(messagesOf(output).split("\n").slice(-4)).toMatchSnapshot();
 });
 
 test("a Milvus that exits at its first start gets a second one", () => {
@@ -187,9 +185,9 @@ describe("two runs", () => {
       ON: whileCopying,
       FAULT: `(${move}; ${elsewhere} back)`,
     });
-    const refusal =
-      /locked by a running move. Nothing was changed.\n {2}step: 3 of 4.*\n {2}run by \S+@\S+, since 2/g;
-    expect([status, output.match(refusal)?.length]).toEqual([0, 2]);
+    const refusals = messagesOf(output).match(/^.*\n {2}.*3 of 4.*\n {2}.*USER@HOST.*TIME/gm);
+    expect([status, refusals?.length]).toEqual([0, 2]);
+    expect(refusals).toMatchSnapshot();
   });
 
   test("after a lost laptop, the printed command takes the lock over", () => {
@@ -203,17 +201,17 @@ describe("two runs", () => {
   test("a run that loses its lock just before a deletion deletes nothing", () => {
     const one = machine(simple);
     const FAULT = `(eval "$(${move} 2>&1 | grep TAKE_OVER)")`;
-    expect(one.run(move, { ON: "run*-exec rm -rf*", FAULT }).output).toMatch(
-      /was migrated.*has lost the lock/s,
-    );
+    const { output } = one.run(move, { ON: "run*-exec rm -rf*", FAULT });
+    const end = messagesOf(output.slice(output.indexOf("4 of 4")));
+    expect(end.replace(/^Error response from daemon.*\n/m, "")).toMatchSnapshot();
     one.succeed(up);
   });
 
   test("an old checkout changes nothing after the move", () => {
     const one = machine(simple);
     one.succeed(move);
-    expect(one.run(elsewhere).output).toContain("stores its data in new");
-    expect(one.succeed(`${elsewhere} back`)).toContain("no unfinished migration");
+    expect(messagesOf(one.run(elsewhere).output)).toMatchSnapshot();
+    expect(messagesOf(one.succeed(`${elsewhere} back`))).toMatchSnapshot();
     one.succeed(up);
   });
 });
@@ -265,9 +263,9 @@ test("data-check.sh is replaced with compose.yaml, and not before", async () => 
   expect(one.read("work/data-check.sh")).toBe(moved.old["data-check.sh"]);
   one.succeed(move);
   expect(one.read("work/data-check.sh")).toBe(moved.now["data-check.sh"]);
-  expect(machine(moved).run(`echo mine >data-check.sh; ${move}; cat data-check.sh`).output).toMatch(
-    /didn't generate it.*\nmine\n$/s,
-  );
+  const { output } = machine(moved).run(`echo mine >data-check.sh; ${move}; cat data-check.sh`);
+  expect(lastLineOf(output)).toBe("mine");
+  expect(linesWith(output, "data-check.sh")).toMatchSnapshot();
 });
 
 test("with own names, data-check.yaml is replaced with compose.yaml, and kept with the old one", async () => {

@@ -1,5 +1,7 @@
 /** The switch after an import, as a script and pasted. Compose only prints what it is asked. */
+
 import { expect, test } from "vitest";
+import { linesWith, messagesOf } from "../../../support/printed.ts";
 import { importWith, switches } from "../scripts.ts";
 import { machine } from "./machine.ts";
 
@@ -29,9 +31,9 @@ test.each([
 
 test("a switch that has failed keeps others out, until `back` goes back", () => {
   const one = prepared();
-  expect(one.run("sh switch.sh", { ON: "*up -d*", FAULT: "exit 1" }).output).toMatch(
-    /Milvus is down.*sh switch.sh back\n$/s,
-  );
+  const { output } = one.run("sh switch.sh", { ON: "*up -d*", FAULT: "exit 1" });
+  expect(output).toMatch(/sh switch.sh back\n$/);
+  expect(messagesOf(output).split("\n").slice(-3)).toMatchSnapshot();
   expect(one.run(pasted).output).toMatchSnapshot();
   expect(one.succeed("sh switch.sh back")).toContain(
     "-f docker-compose.yml up -d etcd minio milvus",
@@ -41,9 +43,8 @@ test("a switch that has failed keeps others out, until `back` goes back", () => 
 
 test("the pasted commands hold the lock until they end", () => {
   const one = prepared();
-  expect(one.run(pasted, { ON: "*up -d*", FAULT: "sh switch.sh" })).toEqual({
-    status: 0,
-    output: expect.stringContaining("locked by a running switch"),
-  });
+  const { status, output } = one.run(pasted, { ON: "*up -d*", FAULT: "sh switch.sh" });
+  expect(status).toBe(0);
+  expect(linesWith(messagesOf(output), /\bswitch\b/)).toMatchSnapshot();
   expect(one.list("markers")).toEqual([]);
 });

@@ -1,5 +1,7 @@
 /** The plan of an upgrade on Compose, pasted into a shell. */
+
 import { expect, test } from "vitest";
+import { linesWith } from "../../../support/printed.ts";
 import { program, up } from "../machine.ts";
 import { inFolder, moveOf, plain, upgradeOf, whileCopying } from "./jobs.ts";
 import { damagingCopy, faults, machine } from "./machine.ts";
@@ -39,9 +41,9 @@ function errorOf({ status, output }): string {
 }
 
 test.each([
-  ["a rehearsal", "REHEARSE=1", /Estimated downtime/],
-  ["a missing image", "MISSING_IMAGE='*2.6.27'", /couldn't pull image/],
-  ["a full disk", "IN_HELPER='df() { echo 0 0 0; }'", /only has 0 MiB/],
+  ["a rehearsal", "REHEARSE=1", /downtime: \d/],
+  ["a missing image", "MISSING_IMAGE='*2.6.27'", /image \S+2\.6\.27/],
+  ["a full disk", "IN_HELPER='df() { echo 0 0 0; }'", / 0 MiB/],
 ])("%s stops nothing, and leaves no volume", (_, variable, said) => {
   const one = after();
   expect(one.run(`export ${variable}; ${copy}`).output).toMatch(said);
@@ -53,12 +55,12 @@ test.each([
   [
     "`docker update`",
     `sed -i 's/ 0$/ 1048576/' "$SERVICES/a.minio"`,
-    "minio: memory limit is 1 MiB",
+    /^ {2}minio: memory .*\b1 MiB/m,
   ],
-  ["an edit of compose.yaml", "echo '# by hand' >>compose.yaml", "compose.yaml: it was edited"],
+  ["an edit of compose.yaml", "echo '# by hand' >>compose.yaml", /^ *compose\.yaml: /m],
 ])("%s keeps the upgrade from beginning, until it is given up", (_, hotfix, said) => {
   const one = after(hotfix);
-  expect(one.run(copy)).toEqual({ status: 1, output: expect.stringContaining(said) });
+  expect(one.run(copy)).toEqual({ status: 1, output: expect.stringMatching(said) });
   expect([one.isRunning(), one.list("markers")]).toEqual([true, []]);
 
   one.run(`export OVERWRITE=1; ${copy}`, { ON: whileCopying, FAULT: faults.kill });
@@ -118,7 +120,7 @@ test("a checkout with only the new files finishes a rollback that was killed", (
   const one = after(copy, upgrade);
   one.run(back, { ON: whileCopying, FAULT: faults.kill });
   expect(one.run(up).status).toBe(1);
-  expect(one.run(clean).output).toContain("rollback is unfinished");
+  expect(errorOf(one.run(clean))).toMatchSnapshot();
   const { output } = one.run(`cd "$OTHER"; milvusc build; ${copy}`);
   one.succeed(/To finish it(?:, run)?: (.*)/.exec(output)[1]);
   expect(one.read("volumes/a_etcd/rows")).toBe("55\n");
@@ -128,12 +130,12 @@ test("an upgrade and a move keep each other out", async () => {
   const move = await moveOf(plain, inFolder);
   const one = machine({ ...move, old: { ...move.old, "upgrade.sh": plan.old["upgrade.sh"] } });
   one.succeed(copy);
-  expect(one.run("sh move.sh").output).toContain("locked by an unfinished upgrade from 2.5.27");
+  expect(errorOf(one.run("sh move.sh"))).toMatchSnapshot();
   one.succeed(cancel);
   one.run("sh move.sh", { ON: whileCopying, FAULT: faults.kill });
-  const { output } = one.run(back);
-  expect(output).toContain("locked by an unfinished move");
-  one.succeed(/To finish it(?:, run)?: (.*)/.exec(output)[1]);
+  const refused = one.run(back);
+  expect(errorOf(refused)).toMatchSnapshot();
+  one.succeed(/To finish it(?:, run)?: (.*)/.exec(refused.output)[1]);
   one.succeed('echo changed >"$VOLUMES/a-2.5.27/state"');
   expect(errorOf(one.run(back))).toMatchSnapshot();
 });
@@ -142,12 +144,8 @@ test("the copy and the rollback wait for the user's copy of an external store", 
   const external = await upgradeOf(program('external etcd "etcd.infra:2379"'));
   const one = machine(external);
   expect(one.run(`${external.copy} </dev/null`).status).toBe(1);
-  expect(one.succeed(`echo | ${external.copy}`)).toContain(
-    "Copy the Milvus data in etcd at etcd.infra, then press Enter.",
-  );
-  expect(one.succeed(`echo | ${external.back}`)).toContain(
-    "Restore your own copy of etcd at etcd.infra, then press Enter.",
-  );
+  for (const block of [external.copy, external.back])
+    expect(linesWith(one.succeed(`echo | ${block}`), "etcd.infra")).toMatchSnapshot();
 });
 
 test("an upgrade that 0.7 began keeps its copy, and is rolled back", () => {

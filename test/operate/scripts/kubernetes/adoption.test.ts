@@ -1,7 +1,9 @@
 /** The move from Compose. Functions stand in for the Compose project, whose state is in the file ../compose. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { lastLineOf } from "../../../support/printed.ts";
 import { Neighbours } from "./neighbours.ts";
 import { at, long, program, Team } from "./team.ts";
 
@@ -36,17 +38,12 @@ test("check, a broken stream, back, and a kill after the copy", long, async () =
   }
 
   const folder = await checkout();
-  expect((await team.succeed(folder, "sh move.sh check")).output).toContain("Estimated downtime");
+  expect((await team.succeed(folder, "sh move.sh check")).output).toMatch(/downtime: \d/);
   expect([...cluster.objects.keys()].sort()).toEqual(before);
   cluster.podFault = () => ({ rows: "short" });
-  await team.fail(
-    folder,
-    "sh move.sh",
-    /differs from its source.*Milvus is stopped.*move.sh back/s,
-  );
-  expect((await team.succeed(await checkout(), "sh move.sh back")).output).toContain(
-    "Milvus is running",
-  );
+  expect((await team.fail(folder, "sh move.sh")).output).toContain("sh move.sh back");
+  const { output } = await team.succeed(await checkout(), "sh move.sh back");
+  expect(lastLineOf(output)).toMatchSnapshot();
 
   cluster.podFault = () => undefined;
   await team.run(folder, "sh move.sh", at(/^apply -k \. /, "killed"));

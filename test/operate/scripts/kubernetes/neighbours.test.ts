@@ -43,7 +43,9 @@ describe.each(Object.entries(installers))("%s", (installer, { block, install }) 
 
   property("a move", standalone(), async (team) => {
     const folder = await team.move(standalone("storage-class minio fast"), standalone());
-    expect((await team.succeed(folder, "sh move.sh")).output).toContain("The data was migrated");
+    await team.succeed(folder, "sh move.sh");
+    const claim = team.cluster.pvc("data-minio-0") ?? team.cluster.pvc("a-minio");
+    expect(claim.spec.storageClassName).toBe("fast");
   });
 
   property("an upgrade and its rollback", standalone(), async (team) => {

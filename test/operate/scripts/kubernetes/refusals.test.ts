@@ -1,32 +1,30 @@
 /** A move that cannot finish does not begin, and `check` changes nothing. */
+
 import { expect, test } from "vitest";
+import { messagesOf } from "../../../support/printed.ts";
 import { milvusLabels, workload } from "./neighbours.ts";
 import { at, fastEtcd, long, program, Team } from "./team.ts";
 
-async function expectRefusal(team, folder, message, intercept) {
+async function expectRefusal(team, folder, intercept) {
   const before = [...team.cluster.objects.keys()].sort();
   team.cluster.stopped.clear();
-  const { output } = await team.fail(folder, "sh move.sh", message, intercept);
-  expect(output).toMatch(/Milvus is running, and wasn't stopped\.\n$/);
+  const { output } = await team.fail(folder, "sh move.sh", intercept);
   expect([[...team.cluster.objects.keys()].sort(), team.cluster.stopped.size]).toEqual([before, 0]);
+  return output;
 }
 
 test("check prints the size and the downtime, and leaves nothing", long, async () => {
   const team = await Team.with(program(), true);
   const before = new Map(team.cluster.objects);
   const { output } = await team.succeed(await team.move(), "sh move.sh check");
-  expect(output).toMatch(/data-etcd-0: about 2 MiB in 7 files\.\nEstimated downtime: \d+ /);
+  expect(output).toMatch(/data-etcd-0: .*\b2 MiB\b.*\b7 files.*\n.*: \d+ /);
   expect(team.cluster.objects).toEqual(before);
 });
 
 test("an earlier edit was built, but not applied", long, async () => {
   const team = await Team.with();
   const both = program("storage-class etcd fast", "etcd, minio { disk 20Gi }");
-  await expectRefusal(
-    team,
-    await team.move(both, fastEtcd),
-    /data-etcd is 10Gi \(the default class\)/,
-  );
+  await expectRefusal(team, await team.move(both, fastEtcd));
 });
 
 test(
@@ -36,43 +34,44 @@ test(
     const team = await Team.with();
     await team.succeed(await team.move(fastEtcd, fastEtcd), "sh move.sh");
     const again = await team.succeed(await team.move(), "sh move.sh");
-    expect(again.output).toContain("Nothing to migrate");
+    expect(messagesOf(again.output).split("\n").slice(-3)).toMatchSnapshot();
     expect(again.requests.filter((text) => text.startsWith("apply"))).toEqual([]);
 
     const later = await team.move(program("storage-class etcd faster"), fastEtcd);
-    await expectRefusal(team, later, /a copy from an earlier run/);
+    await expectRefusal(team, later);
     team.cluster.objects.delete("persistentvolumeclaim/data-etcd-0-spare");
     await team.succeed(later, "sh move.sh");
-    await expectRefusal(team, await team.move(fastEtcd, fastEtcd), /AGAIN=1/);
+    expect(await expectRefusal(team, await team.move(fastEtcd, fastEtcd))).toContain("AGAIN=1");
     // As after moves of milvusc 0.7.
     team.cluster.objects.delete("configmap/milvusc-moves-a");
-    await expectRefusal(team, await team.move(), /isn't in the state/);
+    await expectRefusal(team, await team.move());
     team.expectRunning();
   },
 );
 
-test.each([
-  ["etcd", /etcd differs in fields that Kubernetes cannot change/],
-  ["minio", /would reject the generated files/],
-])("a fixed field of %s that the move does not set", long, async (store, message) => {
-  const team = await Team.with();
-  team.cluster.get(`statefulset/${store}`).spec.serviceName = "other";
-  await expectRefusal(team, await team.move(), message);
-});
+test.each(["etcd", "minio"])(
+  "a fixed field of %s that the move does not set",
+  long,
+  async (store) => {
+    const team = await Team.with();
+    team.cluster.get(`statefulset/${store}`).spec.serviceName = "other";
+    await expectRefusal(team, await team.move());
+  },
+);
 
 test("a quota without room for each new member", long, async () => {
   const team = await Team.with(program(), true);
   team.cluster.quota = () =>
     "quota q persistentvolumeclaims 5 4\nquota q limits.memory 8Gi 7Gi\nquota q pods 5 3\n";
-  const message =
-    /allows 5 of persistentvolumeclaims.* needs 2 more\.\n.*memory.* 2048Mi more\.\nMilvus/;
-  await expectRefusal(team, await team.move(program("", "etcd(3), minio")), message);
+  const output = await expectRefusal(team, await team.move(program("", "etcd(3), minio")));
+  expect(output).toMatch(/\b5 .*persistentvolumeclaims.* 2\b.*\n.*memory.* 2048Mi\b/);
+  expect(output).not.toMatch(/\b5 .*\bpods\b/);
 });
 
 test("a policy that would refuse the next pod of Milvus", long, async () => {
   const team = await Team.with();
   const refusal = at(/^create.*"generateName": "standalone-"/s, "refused");
-  await expectRefusal(team, await team.move(), /couldn't start again/, refusal);
+  await expectRefusal(team, await team.move(), refusal);
 });
 
 test("a running backup", long, async () => {
@@ -82,7 +81,9 @@ test("a running backup", long, async () => {
   );
   const team = await Team.with(before);
   team.cluster.get("cronjob/backup").status = { active: [{ name: "backup-1" }] };
-  await expectRefusal(team, await team.move(after, before), /delete job backup-1/);
+  expect(await expectRefusal(team, await team.move(after, before))).toContain(
+    "delete job backup-1",
+  );
 });
 
 test.each([
@@ -92,7 +93,7 @@ test.each([
   const team = await Team.with();
   team.cluster.create(workload("Deployment", "extra", labels, settings));
   team.cluster.settle();
-  await expectRefusal(team, await team.move(), /won't stop it.*scale deployment\/extra /s);
+  expect(await expectRefusal(team, await team.move())).toContain("scale deployment/extra ");
 });
 
 test("a hotfix with kubectl, in other units than the files have", long, async () => {
@@ -106,9 +107,10 @@ test("a hotfix with kubectl, in other units than the files have", long, async ()
   container.resources.limits.memory = "9Gi";
   container.env.unshift({ name: "ADDED", value: "kubectl apply keeps this" });
 
-  const message =
-    /differences:\n {2}\S+ \S+\[standalone\].resources.limits.memory is 9Gi, but the files have 4Gi\nIf/;
-  await expectRefusal(team, folder, message);
+  const differences = (await expectRefusal(team, folder)).match(/^ {2}\S+ \S.*/gm);
+  expect(differences).toEqual([
+    expect.stringMatching(/\[standalone\].resources.limits.memory .*9Gi.*4Gi$/),
+  ]);
   await team.succeed(folder, "OVERWRITE=1 sh move.sh check");
 });
 
@@ -123,6 +125,6 @@ test(
 
     const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
     container.resources = { ...container.resources, limits: { memory: "9Gi" } };
-    await expectRefusal(team, folder, /limits.memory is 9Gi, but the files have 4Gi/);
+    expect(await expectRefusal(team, folder)).toMatch(/limits.memory .*9Gi.*4Gi/);
   },
 );

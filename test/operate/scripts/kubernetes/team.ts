@@ -1,4 +1,5 @@
 /** People with checkouts of one program, who run the real scripts against one `Cluster` with rows. */
+
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -7,6 +8,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { milvusc } from "../../../support/command-line.ts";
+import { messagesOf } from "../../../support/printed.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
 import { upgradeScript } from "../upgrade-scripts.ts";
 import { Cluster, Refusal } from "./cluster.ts";
@@ -48,6 +50,15 @@ function writeFiles(folder, files) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), withOwner(text), { mode: 0o755 });
   }
+}
+
+/** Returns the messages from the first error on. After a signal there is no error, but the state and the advice. */
+function failureOf(output: string): string {
+  const lines = messagesOf(output)
+    .split("\n")
+    .filter((line) => !line.startsWith("ERROR: ld.so"));
+  const start = lines.findIndex((line) => /^error\b/i.test(line));
+  return lines.slice(start < 0 ? -2 : start).join("\n");
 }
 
 export class Team {
@@ -199,10 +210,11 @@ export class Team {
     return ran;
   }
 
-  async fail(folder, command, message, intercept) {
+  /** The snapshot has the reason for the failure, the state of Milvus and the advice. */
+  async fail(folder, command, intercept) {
     const ran = await this.run(folder, command, intercept);
-    expect(ran.output).toMatch(message);
     expect(ran.status, ran.output).not.toBe(0);
+    expect(failureOf(ran.output)).toMatchSnapshot();
     return ran;
   }
 
