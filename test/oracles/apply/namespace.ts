@@ -33,7 +33,10 @@ export class TestNamespace {
   /** The commands at the top of the main file, as a user would paste them. */
   listPlainCommands() {
     const header = readFileSync(`deploy/${mainFiles[this.target]}`, "utf8");
-    return header.match(/(?<=^# (?:Start|Also|Then): +)(?:kubectl|helm) .*/gm);
+    // `provide` has created the namespace, so the only command before the start is the one for the start script.
+    return header.match(
+      /(?<=^# Before: )kubectl apply .*start-script.*|(?<=^# (?:Start|Also|Then): +)(?:kubectl|helm) .*/gm,
+    );
   }
 
   /** Copies one object of each kind, with all its labels and annotations. */
