@@ -34,22 +34,27 @@ withOracle("helm", findHelms, ([tool]) => {
     );
     if (objects === undefined) return undefined;
 
-    const { environment, allowances } = cluster.deployment;
+    const { environment, allowances, milvusVersion } = cluster.deployment;
     const ofProgram = await check([{ name: "main.mvs", text }], { targets: ["helm"] });
     const known = [...ofProgram, ...allowances].map(({ code }) => code);
     // Older charts have no value for what the liveness probe asks.
     if (!isAtLeast(/ chart=(\S+)/.exec(files[0].text)[1], "4.2.38")) known.push("strict-liveness");
-    // The program has this finding under another code.
-    const isAnnounced = (finding) =>
-      /^unreachable-milvus: "Deployment \S+-attu" connects to Milvus without TLS/.test(finding) &&
+    // The program has these findings under other codes.
+    const isAttuWithoutTls = (finding) =>
+      /^unreachable-milvus: Deployment "\S+-attu" connects to Milvus without TLS/.test(finding) &&
       ofProgram.some(({ message }) => /\bTLS\b.* attu\b/.test(message));
+    // Before 2.4.7, Milvus ignores this variable, and only `apply` and `doctor` read it.
+    const isUnreadPassword = (finding) =>
+      finding.startsWith("unknown-variable: COMMON_SECURITY_DEFAULTROOTPASSWORD ") &&
+      !isAtLeast(milvusVersion, "2.4.7") &&
+      known.includes("default-root-password");
     const rendered = objects.map((object) => stringify(object, { version: "1.1" })).join("---\n");
     const findings = await check([{ name: "rendered.yaml", text: rendered }], { environment });
     return findings
       .filter(({ code, severity }) => severity !== "note" && !known.includes(code))
       .map(({ code, message }) => `${code}: ${message}`)
       .filter((finding) => !accepted.some((pattern) => pattern.test(finding)))
-      .filter((finding) => !isAnnounced(finding));
+      .filter((finding) => !isAttuWithoutTls(finding) && !isUnreadPassword(finding));
   }
 
   test.each([
