@@ -8,6 +8,13 @@ import { compileFor } from "./pairs.ts";
 const slow = { timeout: 900_000 };
 const sized = (count) => `querynode ${count} { cpu 1; memory 4Gi }`;
 
+/** Each `apply` that changes something writes its time into the saved state. */
+function withoutTimes(state) {
+  const title = "ConfigMap milvusc-record-shop";
+  const text = JSON.stringify(state[title]).replace(/\d{4}-\d\d-\d\dT[\d:]+Z/g, "TIME");
+  return { ...state, [title]: JSON.parse(text) };
+}
+
 /** Defines the tests. `open` returns a namespace, and puts one release of Helm on the PATH. */
 export function testRelease(open) {
   let [cluster, checkout] = [];
@@ -70,7 +77,7 @@ export function testRelease(open) {
     ]);
 
     expect((await apply("distributed", ranged)).removed).toContain("Deployment shop-milvus-attu");
-    expect(await cluster.read()).toEqual(before);
+    expect(withoutTimes(await cluster.read())).toEqual(withoutTimes(before));
     expect((await readRole("querynode")).replicas).toBe(3);
     expect((await apply("distributed", ranged)).outcome).toBe("unchanged");
   });
@@ -87,7 +94,9 @@ export function testRelease(open) {
     expect(await cluster.read()).toEqual(Object.fromEntries(staying));
 
     await apply("distributed", ranged);
-    expect(await cluster.read()).toMatchObject(Object.fromEntries(staying));
+    expect(withoutTimes(await cluster.read())).toMatchObject(
+      withoutTimes(Object.fromEntries(staying)),
+    );
   });
 
   test("destroy puts back the Secrets that an interrupted run has lost", slow, async () => {
