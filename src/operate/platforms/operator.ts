@@ -49,7 +49,6 @@ export const platform: Platform = {
   start: (before, after) => startResource(before, after, []),
   // zilliztech/milvus-operator pkg/controllers/deploy_ctrl_util.go, planScaleForRollout.
   doubledRole: "querynode",
-  removalAdvice: () => "You don't need to do anything, because the update removes it.",
   leftovers: (before, after) => [
     ...leftObjects(before, after),
     ...leftovers(

@@ -201,7 +201,7 @@ const labelsByKey: Readonly<Record<string, string>> = {
   terminationGracePeriodSeconds: "stop timeout",
   stop_grace_period: "stop timeout",
   gracePeriod: "stop timeout",
-  preStop: "delay before the stop",
+  preStop: "preStop hook",
   postStart: "postStart hook",
   pdb: "disruption budget",
   imagePullSecrets: "pull secrets",

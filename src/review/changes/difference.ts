@@ -43,7 +43,7 @@ import { warnOfOtherRelease } from "./other-release.ts";
 import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
 import { type ClusterView, checksData } from "./pair.ts";
 import { withMissingPause } from "./pauses.ts";
-import type { LoadPlatform } from "./platform.ts";
+import type { LoadPlatform, Platform } from "./platform.ts";
 import { consentsFor, procedureFor } from "./procedures/procedure.ts";
 import { pvcProcedure } from "./procedures/pvcs.ts";
 import { reclaimStep } from "./procedures/reclaim.ts";
@@ -239,7 +239,7 @@ async function compareCluster(
   const ofChart = unseenChartChange([before, old.value], [after, now.value]);
   const offersApply = isBuiltOnBothSides && canApply(now.value);
   const ranked = applied.changes
-    .map((change) => (offersApply ? withHintAtApply(change) : change))
+    .map((change) => (offersApply ? withHintAtApply(change, platform) : change))
     .map((change) => withMissingPause(change, after, comparison.after));
   const withHandovers = withSearchEffects([...risks, ...unexplained, ...ranked, ...ofChart], {
     before: old.value,
@@ -324,9 +324,12 @@ export function asDeleted(difference: Difference): Difference {
 }
 
 /** `apply` does not compare through this file, so its own plans and refusals do not get the hint. */
-function withHintAtApply(change: Change): Change {
+function withHintAtApply(change: Change, platform: Platform): Change {
   const { code, help, helpForProgram = help } = change;
   if (!stepsOfApply.includes(code) || helpForProgram === undefined) return change;
+  // Helm and the operator delete a removed component themselves, so there is no command to run.
+  const isRemoval = code === "removed-component" || code === "removed-console";
+  if (isRemoval && platform.removalAdvice === undefined) return change;
   return { ...change, helpForProgram: `${helpForProgram} ${hintAtApply}` };
 }
 

@@ -40,8 +40,8 @@ export interface Platform {
   keepPlace(view: View): readonly (readonly Level[])[];
   /** Applies the files of `after` and waits. The roles in `first` start before the others. */
   start(before: View, after: View, first: readonly string[]): Commands;
-  /** A sentence that tells the user how to delete single workloads that are no longer in the files. */
-  removalAdvice(view: View, workloads: readonly Workload[]): string;
+  /** A sentence on how to delete workloads that are no longer in the files. Missing if an update deletes them. */
+  removalAdvice?(view: View, workloads: readonly Workload[]): string;
   /** Deletes workloads but not their pods or data, so that fields that cannot change are set anew. */
   recreate?(view: View, workloads: readonly Workload[]): Commands;
   /** Restarts all members of a store at once. Undefined if the store is no StatefulSet. */

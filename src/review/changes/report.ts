@@ -118,7 +118,7 @@ function warningsFor(
       at: spanOfChange(interrupted[0], program),
       params: { what: summarize(interrupted) },
       why: joinReasons(interrupted),
-      help: joinSentences([
+      help: joinAdvice([
         ...interrupted.map(({ help = "" }) => help),
         // The advice for a short handover already says when to apply the change.
         interrupted.every(({ code }) => code === shortHandoverCode)
@@ -144,9 +144,18 @@ function joinSentences(sentences: readonly string[]): string {
   return [...new Set(others), ...hint].filter((text) => text !== "").join(" ");
 }
 
+/** The advice for several roles can begin with the same sentence, such as when to apply the change. */
+function joinAdvice(helps: readonly string[]): string {
+  return [...new Set(splitSentences(joinSentences(helps)))].join(" ");
+}
+
+function splitSentences(text: string): readonly string[] {
+  return text.split(/(?<=\.) (?=[A-Z])/);
+}
+
 /** Different outages can end with the same sentence, such as the one about reloading. Only its last use is kept. */
 function joinReasons(outages: readonly Change[]): string {
-  const sentences = joinSentences(outages.map(({ why }) => why)).split(/(?<=\.) (?=[A-Z])/);
+  const sentences = splitSentences(joinSentences(outages.map(({ why }) => why)));
   return sentences.filter((one, index) => sentences.lastIndexOf(one) === index).join(" ");
 }
 

@@ -3,6 +3,7 @@
  * replace.
  */
 import { expect, test } from "vitest";
+import { hintAtApply } from "../../../src/review/changes/kind.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { entriesWith, linesWith } from "../lines.ts";
 
@@ -35,6 +36,17 @@ test.each([
   expect(
     linesWith(line, (await diff(program("chart"), program("milvusc"), "helm")).output),
   ).toMatchSnapshot();
+});
+
+test.each([
+  ["compose", true],
+  ["k8s", true],
+  ["helm", false],
+])("on %s, apply is offered to remove a component: %s", async (target, isOffered) => {
+  const program = (rest) => `standalone < milvus 2.6.27; ${rest} >`;
+  const { output } = await diff(program("attu"), program(""), target);
+  expect(output).toContain("attu");
+  expect(output.includes(hintAtApply)).toBe(isOffered);
 });
 
 test("a message names a field as a program or its section does", async () => {

@@ -44,7 +44,6 @@ export const platform: Platform = {
   name: "Helm",
   keepPlace: (view) => placeSettings(view, "release"),
   start: startRelease,
-  removalAdvice: () => "You don't need to do anything, because the update removes it.",
   leftovers: leftObjects,
   droppedCounts,
   patches: changedPatches,

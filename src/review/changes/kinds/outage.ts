@@ -165,7 +165,11 @@ export function findRemovedComponents(
   return gone.map(({ name, before }) => ({
     ...about(namesOf(before), "will be removed from the deployment"),
     ...explainLostGroup(name, old, after),
-    help: [platform.removalAdvice(after, before), ...recipe].join(" "),
+    help: [
+      platform.removalAdvice?.(after, before) ??
+        "You don't need to do anything, because the update removes it.",
+      ...recipe,
+    ].join(" "),
     causes: isOptional ? [] : [["components", name], ["mode"]],
   }));
 }
