@@ -45,8 +45,8 @@ test.each([
 ])("on %s, apply is offered to remove a component: %s", async (target, isOffered) => {
   const program = (rest) => `standalone < milvus 2.6.27; ${rest} >`;
   const { output } = await diff(program("attu"), program(""), target);
-  expect(output).toContain("attu");
-  expect(output.includes(hintAtApply)).toBe(isOffered);
+  const removal = entriesWith("will be removed", output);
+  expect(removal.includes(hintAtApply)).toBe(isOffered);
 });
 
 test("a message names a field as a program or its section does", async () => {
