@@ -70,7 +70,9 @@ withOracle(
     }
 
     test("a widened policy is restored, and a sidecar stays", limit, async () => {
-      await install("");
+      // Without saved state, an open cluster could be from 0.18, and `apply` would refuse to close it.
+      write("");
+      await apply();
       kubectl("patch", "networkpolicy/shop-default-deny", "-p", '{"spec":{"ingress":[{}]}}');
       const containers = [{ name: "sidecar", image: "sidecar:1" }];
       kubectl(
