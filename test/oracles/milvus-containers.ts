@@ -48,10 +48,11 @@ function containerOf(
   variables: readonly (readonly [string, string])[],
   files: readonly (readonly [string, string])[],
 ): readonly Container[] {
-  const at = command?.indexOf("milvus") ?? -1;
-  if (at === -1 || command?.[at + 1] !== "run") return [];
+  // If Milvus has to sync its folders, a script starts it.
+  const [, role] = /\bmilvus run (\w+)/.exec(command?.join(" ") ?? "") ?? [];
+  if (role === undefined) return [];
   // Milvus sets this variable itself before it reads its configuration.
-  const mode = command.includes("standalone") ? { DEPLOY_MODE: "STANDALONE" } : {};
+  const mode = role === "standalone" ? { DEPLOY_MODE: "STANDALONE" } : {};
   const inFolder = files.filter(([path]) => path.startsWith(folder));
   return [
     {
