@@ -8,6 +8,10 @@ import { usualQueue } from "./releases.ts";
 
 const { name: project, port, version } = openJourney("tutorial");
 const python = `${pythonFor(version)} -W ignore`;
+// npm adds these folders, and milvusc warns about them after a failed command. A reader's shell doesn't have them.
+process.env.PATH = process.env.PATH.split(":")
+  .filter((folder) => !folder.endsWith("/node_modules/.bin"))
+  .join(":");
 const terminal = new Terminal();
 afterAll(() => terminal.paste(`rm -rf "${terminal.home}"`));
 
@@ -25,7 +29,7 @@ function adapted(script) {
     .replaceAll("books", project)
     .replaceAll("films-milvus", project)
     .replace(/milvusc init.*/, `$&; sed -i.old ${edits} -e s/films-milvus/${project}/ cluster.mvs`)
-    .replace("standalone 19530", `standalone ${port}`)
+    .replace("standalone 19530", `standalone ${port}:19530`)
     .replace(/\S*\.venv\/bin\/python/, python);
 }
 
