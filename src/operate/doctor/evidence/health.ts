@@ -131,7 +131,8 @@ function store(system: System, kind: Store["kind"]): Outcome | undefined {
     return failed(
       `Milvus is running, but ${quoteName(empty)} has no ${empty.etcd ? "Milvus session registered" : "bucket"}`,
     );
-  if (servers.length > 0) return withRoute(answers(servers), routeOutcome(system, kind, "it"));
+  const pronoun = servers.length > 1 ? "them" : "it";
+  if (servers.length > 0) return withRoute(answers(servers), routeOutcome(system, kind, pronoun));
   if (route !== undefined) return route;
   const isInside = milvus.some(({ variables, channels: seen, component }) =>
     kind === "objects"
