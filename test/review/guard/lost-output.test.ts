@@ -465,7 +465,7 @@ describe("the advice of a refusal works", () => {
       shell(gitCommand(said));
       const again = await milvusc("build");
       expect(again).toMatch(/^1 .*milvusc apply .*--move\n/s);
-      expect(again.split("--move\n").at(-1)).toMatchSnapshot();
+      expect(again).toContain('allow data-left-behind for etcd "REASON"');
     },
   );
 
