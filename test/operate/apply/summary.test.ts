@@ -15,9 +15,12 @@ import { resolveSources } from "../../support/compile.ts";
 const refusedCodes = [...confirmableCodes, ...downgradeCodes, ...seriesCodes, "fewer-channels"];
 /** These harm only containers and objects that exist. */
 const ofRunning = ["recreated-store", "changed-selector", "unsafe-store-restart"];
+/** `apply` reads the labels of the real volume, and never lets Compose replace it. */
+const keptByApply = ["redeclared-volume"];
 
 const isGuarded = ({ rank, code }) =>
-  (rank === "data" || refusedCodes.includes(code)) && !ofRunning.includes(code);
+  (rank === "data" || refusedCodes.includes(code)) &&
+  ![...ofRunning, ...keptByApply].includes(code);
 const listCodes = (changes) =>
   [...new Set(changes.filter(isGuarded).map(({ code }) => code))].sort();
 
