@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { examples } from "../../playground/examples.ts";
 import { encodeLink } from "../../playground/link.ts";
 import { build } from "../../src/index.ts";
@@ -176,9 +176,12 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
 
   test("Enter starts a new line while suggestions are shown, and Tab accepts one", async () => {
     const page = await open();
-    await enter(page, "cluster a distributed <\nstorage pulsar, minio, ");
-    await page.keyboard.type("etcd");
-    await page.getByRole("listbox").waitFor();
+    // The editor loads its completion when it gets the focus, and doesn't complete what was typed before that.
+    await vi.waitFor(async () => {
+      await enter(page, "cluster a distributed <\nstorage pulsar, minio, ");
+      await page.keyboard.type("etcd");
+      await page.getByRole("listbox").waitFor({ timeout: 10_000 });
+    }, 60_000);
     await page.keyboard.press("Enter");
     await page.keyboard.type("querynod");
     await page.getByRole("option", { name: "querynode" }).waitFor();
