@@ -165,7 +165,7 @@ withOracle("vscode", findEditor, (command) => {
 
   test("the panel shows a cluster, and leads to its statements", async () => {
     await write("cluster a standalone < milvus 2.6.27; storage woodpecker, etcd, minio >");
-    await page.getByText("3 components, 1 port open").click();
+    await page.getByText("3 components, 0 ports open").click();
     const panel = page.frameLocator("iframe.webview").frameLocator("#active-frame");
     await panel.getByText("name: a").waitFor();
     await panel.getByLabel("Format of the files").selectOption("k8s");
