@@ -35,7 +35,8 @@ print("found", client.search("notes", [[1.0, 0.0]], limit=1)[0][0]["id"])
 const collection_name = "notes";
 const { status } = await client.upsert({ collection_name, data: [{ id: 2, vector: [0, 1] }] });
 if (status.error_code !== "Success") throw new Error(status.reason);
-const { results } = await client.search({ collection_name, data: [[0, 1]], limit: 1 });
+// By default, this client fetches all fields, which a Milvus without a search engine can't return.
+const { results } = await client.search({ collection_name, data: [[0, 1]], limit: 1, output_fields: ["id"] });
 console.log("found", results[0].id);
 `,
   },
