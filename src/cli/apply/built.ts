@@ -30,9 +30,18 @@ interface Subject {
   readonly files: Files | undefined;
 }
 
-export function onlyOutput({ plan }: PlannedBuild): NewFiles {
+export function onlyOutput({ plan, request }: PlannedBuild): NewFiles {
   const outputs = plan.folders.flatMap((folder) => folder.outputs);
   const [output, another] = outputs;
+  const [target] = request.targets;
+  if (output === undefined && target && request.program.length > 0 && plan.removed.length === 0) {
+    const owner =
+      request.cluster === undefined ? "the cluster file" : `cluster "${request.cluster}"`;
+    throw new UsageError(
+      `${owner} has no output folder for the target \`${target.name}\``,
+      `Choose another target, pass \`--out FOLDER\`, or add \`target ${target.name} { out "FOLDER" }\` to the cluster.`,
+    );
+  }
   if (output === undefined)
     throw new UsageError(
       "the cluster file doesn't define a cluster",

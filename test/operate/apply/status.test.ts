@@ -144,6 +144,15 @@ test.each(onKubernetes)(
   },
 );
 
+test.each(["status", "logs", "apply", "stop"])(
+  "%s names a target that the cluster file lacks",
+  async (command) => {
+    const world = new World(program("k8s"));
+    await expect(world[command](["--target", "helm"])).rejects.toThrow("`helm`");
+    expect(world.calls).toEqual([]);
+  },
+);
+
 test("with a login helper, the first call has the terminal and ends before the next begins", async () => {
   const config = {
     "current-context": "lab",
