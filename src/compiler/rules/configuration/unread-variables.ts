@@ -34,6 +34,8 @@ const readAnyway = [
   /^(?:LOCAL_STORAGE_SIZE|DEPLOY_MODE|MEM_LIMIT|METRICS_PORT)$/,
   /^(?:AWS|AZURE|GOOGLE|GCP|ALIBABA|TKE|HUAWEICLOUD|NVIDIA|CUDA|OMP|MKL|MALLOC|OTEL|DD|XDG|MILVUSAI|GRPC_GO)_/,
   /^(?:LD|SSL|OPENSSL|OPENBLAS|KRB5|ASAN|GLOG|NCCL|JAEGER|HF|POD|K8S|KUBERNETES)_/,
+  // The script of the data check reads this one.
+  /^DATA_CHECK_SECONDS$/,
   // Other containers read these from outside: nginx-proxy and Coolify.
   /^(?:VIRTUAL|LETSENCRYPT|SERVICE)_/,
 ];

@@ -82,7 +82,7 @@ export class Watch {
       if (fault !== undefined) return [{ component: name, ...fault }];
 
       if (own.some(({ health }) => health === "starting"))
-        return [{ component: name, reason: "is starting" }];
+        return [{ component: name, reason: "running, but not ready yet" }];
       const needed = waitsFor.map(({ workload }) => workload);
       return awaited.length > 0
         ? [{ component: name, reason: `will start after ${listed(needed)}` }]
@@ -110,7 +110,7 @@ export class Watch {
     const { raw, state, error, health, restarts, exitCode, restartPolicy } = container;
     const readLog = (): Promise<readonly string[]> => this.#readLog(container);
     if (error !== undefined) return { reason: error, isPermanent: state !== "restarting" };
-    if (state === "paused") return { reason: "is paused", isPermanent: true };
+    if (state === "paused") return { reason: "its container is paused", isPermanent: true };
 
     // With a restart policy, `exited` means that Compose has stopped the container, and will start it again.
     if (state === "exited")
@@ -122,7 +122,7 @@ export class Watch {
     if (isWell(container)) return undefined;
     if (restarts === 0 && state === "running")
       return health === "unhealthy"
-        ? { reason: "is failing its health check", readLog }
+        ? { reason: "its health check is failing", readLog }
         : undefined;
 
     const failure = this.#failures.get(raw.Id) ?? { since: now, restarts };
