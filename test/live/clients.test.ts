@@ -11,6 +11,8 @@ const { withLogin, withTls } = clientPrograms(cluster.version);
 const tools = process.env.MILVUSC_CLIENTS ?? "";
 const [python, node] = recipe("connecting", "Connect with TLS").map(({ text }) => text);
 const password = "test-password-1";
+// By default, Node's client fetches all fields, which a Milvus without a search engine can't return.
+const fields = takesAnyHit(cluster.version) ? ', output_fields: ["id"]' : "";
 
 /** Each client continues the manual's script: it adds a row, and prints the id that a search for its vector finds. */
 const clients = [
@@ -35,8 +37,7 @@ print("found", client.search("notes", [[1.0, 0.0]], limit=1)[0][0]["id"])
 const collection_name = "notes";
 const { status } = await client.upsert({ collection_name, data: [{ id: 2, vector: [0, 1] }] });
 if (status.error_code !== "Success") throw new Error(status.reason);
-// By default, this client fetches all fields, which a Milvus without a search engine can't return.
-const { results } = await client.search({ collection_name, data: [[0, 1]], limit: 1, output_fields: ["id"] });
+const { results } = await client.search({ collection_name, data: [[0, 1]], limit: 1${fields} });
 console.log("found", results[0].id);
 `,
   },
