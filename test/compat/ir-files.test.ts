@@ -1,5 +1,5 @@
 /** `check FILE.json` takes the IR of every release. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { textOfSpan } from "../../src/base/text/source.ts";
 import { check } from "../../src/index.ts";
@@ -122,7 +122,7 @@ describe.each(releases)("an edited IR of %s", (release) => {
       ]);
     const paths = fc.constantFrom(...pathsOf(JSON.parse(original).deployments[0], []));
     await fc.assert(
-      fc.asyncProperty(paths, fc.constantFrom(undefined, "x", 7, [], {}), async (path, value) => {
+      fc.property(paths, fc.constantFrom(undefined, "x", 7, [], {}), async (path, value) => {
         const edit = (one) =>
           Object.assign(
             path.slice(0, -1).reduce((part, key) => part[key], one),

@@ -105,7 +105,7 @@ const ofLastRelease = [
   {
     name: "starter",
     files: Object.fromEntries(
-      Object.entries(frozenFiles(lastRelease, "starter-0.18")).map(([path, text]) => [
+      Object.entries(frozenFiles(lastRelease, "starter-0.19")).map(([path, text]) => [
         `app/${path}`,
         text,
       ]),
@@ -126,8 +126,7 @@ test.each(ofLastRelease)(
     const fixed = createMemoryHost({ files: { ...files, [source]: built.files[source] } });
     const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
-    const addedFiles = ["helm", "operator"].includes(target) ? [`${out}/start-script.yaml`] : [];
-    expect(Object.keys(built.files).sort()).toEqual([...Object.keys(files), ...addedFiles].sort());
+    expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
     expect(undisturbedStores(files[source], storesIn(built.files, target, out))).toEqual(
       undisturbedStores(files[source], storesIn(files, target, out)),
     );

@@ -6,7 +6,7 @@ import { listFiles } from "../support/fixture.ts";
 const folder = join(import.meta.dirname, "../../fixtures/releases");
 
 export const firstRelease = "e5680787";
-export const lastRelease = "e2db661b";
+export const lastRelease = "ac364025";
 export const releases = readdirSync(folder);
 
 export function frozenText(...path: string[]): string {

@@ -9,7 +9,7 @@ import { milvusc } from "../support/command-line.ts";
 import { frozenText, lastRelease } from "./releases.ts";
 
 /** What the next release removes on purpose. Each entry needs an upgrade step in the changelog. */
-const withdrawn = [/^api (?:compile|createCompiler|loadTargets)$/, /^field graph .*\.needs\./];
+const withdrawn = [];
 
 const facts = frozenText(lastRelease, "surface.txt").trim().split("\n");
 

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { firstRelease, frozenFiles, lastRelease, programs } from "../../compat/releases.ts";
+import { firstRelease, frozenFiles, programs } from "../../compat/releases.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { built, diffOn, distributed } from "./support.ts";
@@ -155,8 +155,11 @@ test("Pulsar keeps its claims, and a child does not inherit the pins of its pare
   });
 });
 
+/** 0.18, the last release that published the client port on every address by default. */
+const beforeLoopback = "e2db661b";
+
 test("`upgrade` plans nothing until the changed defaults are settled", async () => {
-  const host = createMemoryHost({ files: frozenFiles(lastRelease, "standalone") });
+  const host = createMemoryHost({ files: frozenFiles(beforeLoopback, "standalone") });
   host.writeFile("main.mvs", host.files()["main.mvs"].replace(/expose client .*/, ""));
   const old = host.files()["compose/compose.yaml"];
   host.writeFile("compose/compose.yaml", old.replace("127.0.0.1:19530:", "19530:"));
@@ -171,7 +174,7 @@ test("`upgrade` plans nothing until the changed defaults are settled", async () 
 });
 
 test("earlier files that only another folder has need their pins too", async () => {
-  const host = createMemoryHost({ files: frozenFiles(lastRelease, "one-line") });
+  const host = createMemoryHost({ files: frozenFiles(beforeLoopback, "one-line") });
   const words = ["build", "main.mvs", "--target", "compose", "--out", "elsewhere"];
   const { exit, errors } = await milvuscOn(host, words);
   expect([exit, errors]).toEqual([1, expect.stringContaining("error[changed-meaning]")]);
