@@ -125,7 +125,7 @@ function configure(selection, nodeOptions = []) {
       // Otherwise, each use of a library goes through a proxy.
       deps: { interopDefault: false },
       // Keeps the transformed source in node_modules/, so that a second run starts at once.
-      experimental: { fsModuleCache: true },
+      fsModuleCache: true,
     },
   };
 }

@@ -14,7 +14,7 @@ const program = {
   // Node starts CommonJS faster than ES modules.
   format: "cjs",
   platform: "node",
-  target: "node20.19",
+  target: "node26",
 };
 
 const protocol = "vscode-languageserver/node";
@@ -86,7 +86,7 @@ await build({
   format: "esm",
   // Makes the build fail if the API imports a Node built-in.
   platform: "browser",
-  target: "es2023",
+  target: "es2025",
 });
 writeFileSync(`${api}/package.json`, '{ "type": "module" }\n');
 const types = `${folder}/types`;

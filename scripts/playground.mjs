@@ -73,7 +73,7 @@ const page = {
   outdir: folder,
   format: "esm",
   platform: "browser",
-  target: "es2023",
+  target: "es2025",
   charset: "utf8",
 };
 const plugins = [compiledTemplates, onlyVersion];

@@ -17,7 +17,7 @@ const bundles = await Promise.all([
     format: "cjs",
     outExtension: { ".js": ".cjs" },
     platform: "node",
-    target: "node20",
+    target: "node24",
     external: ["vscode"],
   }),
   build({
@@ -25,7 +25,7 @@ const bundles = await Promise.all([
     entryPoints: [`${source}/view.ts`, `${source}/view.css`],
     format: "esm",
     platform: "browser",
-    target: "es2023",
+    target: "es2025",
   }),
 ]);
 const inputs = bundles.flatMap(({ metafile }) => Object.keys(metafile.inputs));

@@ -520,7 +520,7 @@ test("no files import each other in a cycle", () => {
       importsOf(file).map((name) => posix.join(file.path, "..", name)),
     ]),
   );
-  for (let before = 0; before !== left.size; ) {
+  for (let before = 0; before !== left.size;) {
     before = left.size;
     // A file of a cycle both imports another that is left, and is imported by one.
     const imported = new Set([...left.values()].flat());

@@ -43,7 +43,7 @@ test("the programs in docs/reference/api.md compile with strict types, and run",
     writeFileSync(file, program);
     return file;
   });
-  const options = "--strict --module nodenext --target es2023 --lib es2023,dom".split(" ");
+  const options = "--strict --module nodenext --target es2025 --lib es2025,dom".split(" ");
   const compiler = join(root, "node_modules/typescript/bin/tsc");
   execFileSync(process.execPath, [compiler, ...options, ...files], {
     cwd: folder,

@@ -1,6 +1,5 @@
 /** Generates the table of stores in the page on power cuts. The rest of that page is written by hand. */
 import { readFileSync } from "node:fs";
-import { groupBy } from "../../src/base/text/lists.ts";
 import { type Durability, durabilities } from "../../src/compiler/catalog/stores/durability.ts";
 import { table } from "./pages.ts";
 
@@ -14,7 +13,7 @@ const head = [
 ];
 
 export function powerCutsPage(): string {
-  const stores = groupBy(Object.entries(durabilities), ([, durability]) =>
+  const stores = Map.groupBy(Object.entries(durabilities), ([, durability]) =>
     listCells(durability).join("\n"),
   );
   const rows = [...stores].map(([cells, entries]) => [

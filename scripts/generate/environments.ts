@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import type { Entries } from "../../grammar/entry.ts";
 import { roleStatement } from "../../grammar/role-statements.ts";
 import { statements } from "../../grammar/vocabulary.ts";
-import { groupBy } from "../../src/base/text/lists.ts";
 import { table } from "./pages.ts";
 
 export const environmentsPath = "docs/configure/inheritance.md";
@@ -17,7 +16,7 @@ interface Block {
 }
 
 export function environmentsPage(): string {
-  const blocks = groupBy(
+  const blocks = Map.groupBy(
     listReplaced({ ROLE: roleStatement, ...statements }),
     ({ name, replaced }) => `\`${name}\`\n${replaced}`,
   );

@@ -1,6 +1,6 @@
 /** Generates the manual's pages on commands and rules. `npm run generate` writes them. */
 
-import { groupBy, uniqueBy } from "../../src/base/text/lists.ts";
+import { uniqueBy } from "../../src/base/text/lists.ts";
 import type { Command } from "../../src/cli/command.ts";
 import { commands as registry } from "../../src/cli/commands/index.ts";
 import { allChanges } from "../../src/operate/codes.ts";
@@ -127,7 +127,7 @@ export function rulesPage(): string {
   return page([
     rulesIntroduction,
     "## All codes",
-    ...[...groupBy(allCodes(), ({ group }) => group)].flatMap(([group, codes]) => [
+    ...[...Map.groupBy(allCodes(), ({ group }) => group)].flatMap(([group, codes]) => [
       `### ${capitalize(group)}`,
       table(["Code", "Severity", "Problem"], codes.map(codeRow)),
     ]),
@@ -152,7 +152,7 @@ function describeSeverities({
 }: NonNullable<Code["severities"]>): string {
   if (development === "off" && test === "off") return `${production}, only in production`;
 
-  const exceptions = groupBy(
+  const exceptions = Map.groupBy(
     Object.entries({ test, production }).filter(([, severity]) => severity !== development),
     ([, severity]) => severity,
   );

@@ -1,6 +1,5 @@
 /** Generates docs/reference/permissions.md from the kubectl commands in the source of `apply` and `doctor`. */
 import { readdirSync, readFileSync } from "node:fs";
-import { groupBy } from "../../src/base/text/lists.ts";
 import { emittedResources } from "../../src/operate/apply/kubernetes/pruning/leftovers.ts";
 import { kubernetesCommands } from "../../src/operate/doctor/collect/commands.ts";
 import { page, table } from "./pages.ts";
@@ -125,7 +124,7 @@ function listDoctorRows(): string[][] {
   for (const [where, verb, resource] of [...permissions])
     if (where === clientNamespaces) permissions.push([ownNamespace, verb, resource]);
 
-  const rows = groupBy(permissions, ([where, verb]) => `${where}\n\`${verb}\``);
+  const rows = Map.groupBy(permissions, ([where, verb]) => `${where}\n\`${verb}\``);
   return [...rows]
     .map(([cells, row]) => [...cells.split("\n"), listNames(row.map(([, , name]) => name))])
     .sort((one, other) => other.join().localeCompare(one.join(), "en"));

@@ -1,5 +1,4 @@
 /** Generates docs/reference/refusals.md from the registry of refusals. */
-import { groupBy } from "../../src/base/text/lists.ts";
 import { refusalKinds } from "../../src/operate/apply/codes/index.ts";
 import { capitalize, escaped, page, table } from "./pages.ts";
 
@@ -19,10 +18,12 @@ Milvus instance write to it. For example, if you rename the bucket, Milvus won't
 If the advice is to use \`allow CODE "REASON"\`, add that line to the cluster with your own reason, and run the command again.`;
 
 export function refusalsPage(): string {
-  const sections = [...groupBy(refusalKinds, ({ group }) => group)].flatMap(([group, kinds]) => [
-    `## ${capitalize(group)}`,
-    ...(group === "data" ? [dataIntroduction, ...kinds.map(paragraphOf)] : [tableOf(kinds)]),
-  ]);
+  const sections = [...Map.groupBy(refusalKinds, ({ group }) => group)].flatMap(
+    ([group, kinds]) => [
+      `## ${capitalize(group)}`,
+      ...(group === "data" ? [dataIntroduction, ...kinds.map(paragraphOf)] : [tableOf(kinds)]),
+    ],
+  );
   return page([introduction, ...sections]);
 }
 

@@ -1,6 +1,5 @@
 /** Generates docs/troubleshoot/troubleshooting.md from the doctor's rules and signatures. `npm run generate` writes it. */
 
-import { groupBy } from "../../src/base/text/lists.ts";
 import { type Signature, signatures } from "../../src/compiler/catalog/signatures.ts";
 import type { SystemRule } from "../../src/operate/doctor/rule.ts";
 import { systemRules } from "../../src/operate/doctor/rules/index.ts";
@@ -60,7 +59,7 @@ function section(rule: SystemRule): readonly string[] {
   return [
     `### ${code}`,
     `${escaped(capitalize(summary))}.${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
-    ...[...groupBy(messages, ({ from }) => printers[from])].flatMap(([printer, printed]) => [
+    ...[...Map.groupBy(messages, ({ from }) => printers[from])].flatMap(([printer, printed]) => [
       `${printer}:`,
       messageList(printed),
     ]),
@@ -71,7 +70,7 @@ function section(rule: SystemRule): readonly string[] {
 
 /** Messages with the same evidence share an item. */
 function messageList(messages: readonly Signature[]): string {
-  const items = [...groupBy(messages, evidenceOf)].map(([evidence, alike]) => {
+  const items = [...Map.groupBy(messages, evidenceOf)].map(([evidence, alike]) => {
     const texts = alike.map(({ text }) => `\`${text.replace(/^: /, "").trim()}\``);
     return `* ${texts.join(", ")} (${evidence})`;
   });

@@ -2,7 +2,7 @@
 import { hideSecrets, placeholder } from "../base/diagnostics/secrets/hide.ts";
 import { listLastRead } from "../base/diagnostics/secrets/known.ts";
 import type { Host } from "../base/host/host.ts";
-import { version } from "../index.ts";
+import { toolVersion } from "../base/version.ts";
 import { exitCodes } from "./command.ts";
 
 /** Prints the error with its stack, and returns the exit code. */
@@ -11,7 +11,7 @@ export async function reportBug(error: unknown, host: Host): Promise<number> {
   const text = hideInMessage(original);
   const what = text.replace(/^this is a bug in milvusc: /, "");
   host.writeError(
-    `milvusc: this is a bug in milvusc ${version}: ${what}\n` +
+    `milvusc: this is a bug in milvusc ${toolVersion}: ${what}\n` +
       "Please report it to whoever provided milvusc, and include the command line, the file and this stack " +
       "trace.\n",
   );

@@ -2,7 +2,7 @@
 import { withOneLineNames } from "../base/host/broken-names.ts";
 import { confine } from "../base/host/confine.ts";
 import { GitFailure, type Host, HostError } from "../base/host/host.ts";
-import { version } from "../index.ts";
+import { toolVersion } from "../base/version.ts";
 import { NoProgramsError } from "../review/repository/files/sources.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
 import { reportBug } from "./bug.ts";
@@ -32,7 +32,7 @@ async function dispatch(words: readonly string[], host: Host): Promise<number> {
   if (first === undefined || first === "--help" || first === "-h" || first === "help")
     return await help(first, rest, host);
   if (first === "--version") {
-    host.writeOutput(`${version}\n`);
+    host.writeOutput(`${toolVersion}\n`);
     return exitCodes.success;
   }
   const command = await findCommand(first);

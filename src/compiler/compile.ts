@@ -27,7 +27,6 @@ import {
 } from "../base/diagnostics/diagnostic.ts";
 import { withoutCovered, withoutGuesses } from "../base/diagnostics/guesses.ts";
 import { mergeSimilar } from "../base/diagnostics/merge.ts";
-import { groupBy } from "../base/text/lists.ts";
 import { once } from "../base/text/once.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
 import { chooseCluster } from "./bind/chosen.ts";
@@ -96,7 +95,7 @@ export function bind(
 ): readonly BoundProgram[] {
   const files: FileCache = new Map();
   const bodies: BodyCache = new Map();
-  const programs = groupBy(sources, (source) => source.within?.file ?? source).values();
+  const programs = Map.groupBy(sources, (source) => source.within?.file ?? source).values();
 
   return [...programs].map((parts, index) => {
     plan.onProgress?.(index);

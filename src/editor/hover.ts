@@ -3,7 +3,6 @@ import { argumentTypes } from "../../grammar/arguments.ts";
 import { usageOf } from "../../grammar/describe.ts";
 import type { Entry } from "../../grammar/entry.ts";
 import { positionAt } from "../base/text/lines.ts";
-import { groupBy } from "../base/text/lists.ts";
 import { type Span, spanInFile } from "../base/text/source.ts";
 import { findKey } from "../compiler/catalog/configuration.ts";
 import { productOf } from "../compiler/catalog/products.ts";
@@ -82,7 +81,7 @@ function valueList(resolved: Resolved, place: Place): string {
 
 /** Renders values as a Markdown list, with one item per origin. Built-in defaults come last. */
 export function describeValues(resolved: Resolved, values: readonly NamedValue[]): string {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     values.map((value) => shownValue(value, resolved)),
     (value) => originOf(resolved, value),
   );

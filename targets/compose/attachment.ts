@@ -4,7 +4,6 @@
  * other networks, the load balancer stands in for it.
  */
 
-import { groupBy } from "../../src/base/text/lists.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import {
   accessRole,
@@ -264,7 +263,7 @@ function findOpened(deployment: Deployment, networksOf: NetworksOf) {
  */
 function findServed(deployment: Deployment, absent: readonly Component[]): readonly Served[] {
   const balanced = deployment.publications.filter((one) => isBalanced(deployment, one));
-  const byEndpoint = groupBy(balanced, ({ component, endpoint }) => `${component}.${endpoint}`);
+  const byEndpoint = Map.groupBy(balanced, ({ component, endpoint }) => `${component}.${endpoint}`);
   const served = [...byEndpoint.values()].map((outside): Served => {
     const first = outside[0] as Publication;
     const component = componentsByName(deployment).get(first.component) as Component;

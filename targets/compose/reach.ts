@@ -1,6 +1,5 @@
 /** Who reaches what on Compose. Docker filters nothing inside a network, and an internal network has no way out. */
 
-import { groupBy } from "../../src/base/text/lists.ts";
 import { callersOf, hostPortTable } from "../../src/compiler/catalog/listeners.ts";
 import { unknownServices } from "../../src/compiler/catalog/outbound.ts";
 import type { IrPath } from "../../src/compiler/model/origins.ts";
@@ -44,7 +43,7 @@ function networksOf({ deployment, attachments }: Layout): readonly DeployedNetwo
   const memberships = [...attachments.networksOf].flatMap(([member, names]) =>
     names.map((name) => ({ member, name })),
   );
-  const byNetwork = groupBy(memberships, ({ name }) => name);
+  const byNetwork = Map.groupBy(memberships, ({ name }) => name);
 
   const names = new Set([...deployment.networks, ...joined].map(({ name }) => name));
   return [...names].map((name) => {

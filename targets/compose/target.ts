@@ -1,6 +1,5 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 
-import { groupBy } from "../../src/base/text/lists.ts";
 import { toolText } from "../../src/base/text/shell.ts";
 import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
 import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
@@ -153,7 +152,7 @@ function size({ deployment }: Resolved): string {
   const roles = unlimited.some(isMilvus) ? "some roles" : "Milvus";
   const rest = unlimited.every(isMilvus) && !limited.some(isMilvus) ? "Milvus" : "the others";
   const limits = [
-    ...groupBy(limited, (component) => (isMilvus(component) ? roles : component.group)),
+    ...Map.groupBy(limited, (component) => (isMilvus(component) ? roles : component.group)),
   ].map(
     ([name, same]) =>
       `${name} ${formatAmount(sizeOf({ ...deployment, components: same }).memoryBytes.limit)}`,

@@ -1,6 +1,5 @@
 /** The commands at the top of values.yaml. `milvusc apply` runs the same ones. */
 
-import { groupBy } from "../../src/base/text/lists.ts";
 import { shellWord } from "../../src/base/text/shell.ts";
 import { chartName, chartRepository } from "../../src/compiler/catalog/charts/index.ts";
 import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
@@ -271,7 +270,7 @@ function gracePatches(layout: Installation): readonly WantedPatch[] {
   );
   // Small roles share one time, and so one command. It must not depend on another role, or both would restart.
   const least = layout.deployment.mode === "standalone" ? 0 : sharedSeconds;
-  const bySeconds = groupBy(roles, ({ component }) =>
+  const bySeconds = Map.groupBy(roles, ({ component }) =>
     component.isStopSet ? component.stopSeconds : Math.max(component.stopSeconds, least),
   );
   bySeconds.delete(chartSeconds);

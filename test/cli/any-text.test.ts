@@ -1,5 +1,5 @@
 /** Every command answers any text with diagnostics, never with a crash. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { runs } from "../generator/runs.ts";
 import { milvusc } from "../support/command-line.ts";
@@ -35,7 +35,7 @@ const commands = [
 
 test("any text with every command", async () => {
   await fc.assert(
-    fc.asyncProperty(text, fc.constantFrom(...commands), async (input, command) => {
+    fc.property(text, fc.constantFrom(...commands), async (input, command) => {
       const { exit, errors } = await milvusc(command, { input, files: { "a.mvs": input } });
       expect({ exit, errors: exit === 70 ? errors : "" }).toEqual({
         exit: expect.toSatisfy((code) => [0, 1, 2].includes(code as number)),

@@ -60,9 +60,8 @@ describe("dist/milvusc.js", () => {
 
   test("has the licence of each bundled library", () => {
     const notices = readFileSync(join(program, "../THIRD-PARTY-NOTICES.txt"), "utf8");
-    for (const name of ["chevrotain", "lodash-es", "yaml", "ejs"])
+    for (const name of ["chevrotain", "yaml", "ejs"])
       expect(notices).toMatch(new RegExp(`^milvusc contains .*\\b${name} \\d`, "m"));
-    expect(notices).toContain("Copyright OpenJS Foundation and other contributors");
   });
 
   test("a new user's first steps", () => {

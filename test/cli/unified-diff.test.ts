@@ -1,5 +1,5 @@
 /** Differences between texts are minimal, readable and correct. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { unifiedDifference } from "../../src/base/text/unified-diff.ts";
 import { runs } from "../generator/runs.ts";
@@ -63,9 +63,9 @@ function applied(before: string, patch: string): string {
   return [...result, ...old.slice(at)].join("");
 }
 
-test("turns one text into the other", () => {
+test("turns one text into the other", async () => {
   const text = fc.array(fc.constantFrom("a", "b", "c", ""), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (one, other) => {
       const [before, after] = [one, other].map((lines) =>
         lines.map((line) => `${line}\n`).join(""),

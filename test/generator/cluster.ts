@@ -1,5 +1,5 @@
 /** One valid cluster: its head, and statements that its version, mode and environment support. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { RoleName } from "../../src/compiler/catalog/lines.ts";
 import {
   roles as allRoles,

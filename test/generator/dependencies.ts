@@ -1,5 +1,5 @@
 /** Metadata, objects and queue: deployed or external, as version and mode support them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { DependencyKind, Product } from "../../src/compiler/catalog/catalog.ts";
 import { products } from "../../src/compiler/catalog/products.ts";
 import { hasFeature, isAtLeast } from "../../src/compiler/catalog/version.ts";

@@ -1,6 +1,6 @@
 /** Valid IRs: what valid programs resolve to. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { compileProgram, isAccepted } from "./compiled.ts";
 import { site } from "./program.ts";

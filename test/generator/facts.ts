@@ -3,7 +3,7 @@
  * them, as functions that take the facts and return statements that fit. So fast-check can shrink each value
  * separately, down to a small, readable program.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { TargetName } from "../../grammar/blocks.ts";
 import type { MilvusLine, Mode } from "../../src/compiler/catalog/lines.ts";
 import { lineOf, lines, stableVersion } from "../../src/compiler/catalog/version.ts";

@@ -1,5 +1,5 @@
 /** The same program with other white space, comments and final semicolons. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { joinLines } from "../support/lines.ts";
 import { type Program, tokensOf } from "./tree.ts";
 

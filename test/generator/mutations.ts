@@ -1,7 +1,7 @@
 /** Fixtures with random changes in their text, like the changes that people and editors make. */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { otherStyles } from "../compiler/syntax/other-styles.ts";
 
 export type Files = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 /** Valid programs: one cluster, several in a file, parents and children. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { clusterIn, clusterNamed } from "./cluster.ts";
 import { rarely } from "./facts.ts";
 import { type Cluster, type Entry, entry, type Program, quoted, withBlock } from "./tree.ts";

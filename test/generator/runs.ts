@@ -1,5 +1,5 @@
 /** Number of runs and seed of property tests. By default, the tests always use the same programs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { startSample, turnCount } from "./turns.ts";
 
 const seed = Number(process.env.SEED ?? 20240601);
@@ -26,20 +26,20 @@ export function runs(count: number, ...fixed: unknown[]) {
 }
 
 /** A share of the cases, drawn by the seed, in their order. */
-export function drawFrom<Case>(cases: readonly Case[], share: number): Case[] {
+export async function drawFrom<Case>(cases: readonly Case[], share: number): Promise<Case[]> {
   const length = Math.ceil(cases.length * share);
   const subsets = fc.subarray([...cases], { minLength: length, maxLength: length });
-  return fc.sample(subsets, { seed, numRuns: 1, unbiased: true })[0];
+  return (await fc.sample(subsets, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0];
 }
 
 /** Deals all cases into `count` hands, in an order that the seed draws. */
-export function deal<Case>(cases: readonly Case[], count: number): Case[][] {
+export async function deal<Case>(cases: readonly Case[], count: number): Promise<Case[][]> {
   const orders = fc.shuffledSubarray([...cases], { minLength: cases.length });
-  const [order] = fc.sample(orders, { seed, numRuns: 1, unbiased: true });
+  const [order] = await fc.sample(orders, { seed, numRuns: 1, plugins: [fc.unbiased()] });
   return Array.from({ length: count }, (_, hand) => order.filter((_, at) => at % count === hand));
 }
 
 /** For oracles, which start a program for each case: CI draws one case in `count`, and `npm run test:oracles` runs all. */
-export function sampleOf<Case>(cases: readonly Case[], count: number): Case[] {
-  return drawFrom(cases, isSample ? 1 / count : 1);
+export async function sampleOf<Case>(cases: readonly Case[], count: number): Promise<Case[]> {
+  return await drawFrom(cases, isSample ? 1 / count : 1);
 }

@@ -1,5 +1,5 @@
 /** Settings of roles and dependencies. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { all, type Choice, type Head, maybe } from "./facts.ts";
 import { plainText } from "./texts.ts";
 import { type Entry, entry, quoted, withBlock } from "./tree.ts";

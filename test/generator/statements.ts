@@ -1,5 +1,5 @@
 /** Statements other than roles and dependencies, such as `tls`, `host`, `config` and `allow`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ClusterContext } from "../../src/compiler/catalog/catalog.ts";
 import {
   type ConfigurationKey,

@@ -1,5 +1,5 @@
 /** Texts for places that accept any text: harmless ones, and those that formats often misread. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: such texts are what the tests need
 const hostileTexts = [

@@ -3,7 +3,7 @@
  * statement. Everything that a turn does not name is random, and so are all later clusters.
  * properties/coverage.test.ts holds that.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export interface Turn {
   readonly mode?: "standalone" | "distributed";

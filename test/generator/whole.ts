@@ -1,5 +1,5 @@
 /** Programs with all settings of `target`, also those that only `import` writes, and the starters of `init`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { starter, starterModes } from "../../src/cli/starters.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
 import { oneCluster, program } from "./program.ts";
@@ -29,7 +29,7 @@ export const starters: readonly Program[] = ["development", "production"].flatMa
 );
 
 /** Returns all starters, or in a sample one or two. Properties that differ in `turn` get others. */
-export const someStarters = (turn: number) => sampleOf(starters, 9, turn);
+export const someStarters = async (turn: number) => await sampleOf(starters, 9, turn);
 
 /** A setting, and what the text of its cluster must match. NAME stands for the name of the cluster. */
 type Setting = string | readonly [text: string, needs: RegExp];

@@ -32,7 +32,7 @@ const otherInOldest = [
   /\.0\.(?:mode|protocol|count|device_ids|target|bind\.create_host_path):|attu\.(?:devices|dns|networks|ports):/,
 ];
 
-const edits = [...sampleOf(generateEdits(), 20), ...writtenEdits];
+const edits = [...(await sampleOf(generateEdits(), 20)), ...writtenEdits];
 const ofOldest = edits.filter(({ title }) => !otherInOldest.some((pattern) => pattern.test(title)));
 
 const [newest, oldest] = [await findCompose(), await findOldestCompose()];

@@ -117,7 +117,7 @@ const found = await findCompose();
 withOracle(
   "compose",
   () => found,
-  (tool) => {
+  async (tool) => {
     const work = mkdtempSync(join(oracleFolder(), "ranks-"));
     afterAll(() => rmSync(work, { recursive: true, force: true }));
 
@@ -164,7 +164,7 @@ withOracle(
       );
     }
 
-    test.for(sampleOf(edits, 3).map((edit) => [edit.title, edit]))(
+    test.for((await sampleOf(edits, 3)).map((edit) => [edit.title, edit]))(
       "%s",
       { timeout: 120_000 },
       async ([, { sides, rank }]) => {

@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import type { Checked } from "../../src/compiler/compile.ts";
 import { imagesOf } from "../../src/compiler/emit/emitted.ts";
@@ -32,12 +32,12 @@ const foundOldest = await findOldestCompose();
 withOracle("compose", () => found, checkAll);
 withOracle("compose-oldest", () => foundOldest, checkAll);
 
-function checkAll(tool: ComposeTool): void {
+async function checkAll(tool: ComposeTool): Promise<void> {
   const work = mkdtempSync(join(oracleFolder(), "compose-"));
   afterAll(() => rmSync(work, { recursive: true, force: true }));
   const checker = new ComposeChecker(tool, work);
 
-  test.each(sampleOf(readdirSync(fixtures).sort(), 2))(
+  test.each(await sampleOf(readdirSync(fixtures).sort(), 2))(
     "%s",
     async (fixture) => {
       const checked = compileFixture(join(fixtures, fixture));
@@ -56,15 +56,16 @@ function checkAll(tool: ComposeTool): void {
   });
 
   test("each start order that the pass accepts", async ({ task }) => {
-    const programs = fc.sample(orderedProgram, { seed: 1, numRuns: 60 });
+    const programs = await fc.sample(orderedProgram, { seed: 1, numRuns: 60 });
     const accepted = programs.map(({ text }) => compileText(text)).filter((one) => !hasErrors(one));
     task.meta.cases = accepted.length;
     for (const one of accepted.flatMap(emittable)) expect(await checker.accepts(one)).toEqual([]);
   }, 300_000);
 
   test("hostile texts are read as they were written", async ({ task }) => {
+    const singles = await sampleOf(hostileTexts, 4);
     const programs = ["2.4.0", "2.6.27"].flatMap((version) =>
-      sampleOf(hostileTexts, 4).map((single) => hostileProgram(version, hostileTexts, single)),
+      singles.map((single) => hostileProgram(version, hostileTexts, single)),
     );
     task.meta.cases = programs.length;
     await inParallel(programs, async (text) => {
@@ -91,7 +92,10 @@ function checkAll(tool: ComposeTool): void {
   }, 120_000);
 
   test(`${programCount} random programs`, async ({ task }) => {
-    const texts = fc.sample(program.map(printProgram), { seed: 20240601, numRuns: programCount });
+    const texts = await fc.sample(program.map(printProgram), {
+      seed: 20240601,
+      numRuns: programCount,
+    });
     let refused = 0;
     task.meta.cases = 0;
     await inParallel(texts, async (text) => {

@@ -186,10 +186,13 @@ withStores(() => {
     );
   });
 
-  describe("while Milvus runs", options, () => {
+  describe("while Milvus runs", options, async () => {
     // The loop finds the states as a start does, so the two ends of each row are enough.
-    test.for(sampleOf(ends, 2))("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
-      expect(await verdictWhileRunning(cluster, combination)).toBe(rowOf(combination)?.running);
-    });
+    test.for(await sampleOf(ends, 2))(
+      "%s, %s, %s, %s",
+      async (combination, { cluster, expect }) => {
+        expect(await verdictWhileRunning(cluster, combination)).toBe(rowOf(combination)?.running);
+      },
+    );
   });
 }, product);

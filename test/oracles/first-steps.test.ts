@@ -34,7 +34,7 @@ withOracle(
   (apiServer) => testTargets(apiServer, ["helm"]),
 );
 
-function testTargets(apiServer, targets) {
+async function testTargets(apiServer, targets) {
   const server = new Server();
   beforeAll(async () => {
     apiServer.start();
@@ -56,7 +56,7 @@ function testTargets(apiServer, targets) {
       follow(await checkout.milvusc("build"));
     });
 
-    for (const [name, text] of sampleOf(listExamples(target), 2))
+    for (const [name, text] of await sampleOf(listExamples(target), 2))
       test(`examples/${name}`, slow, async () => {
         const checkout = openCheckout();
         // Two examples have the same namespace.

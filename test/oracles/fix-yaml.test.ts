@@ -1,7 +1,7 @@
 /** Compose judges what `check --fix-yaml` changes in drawn projects, and Git applies the patch of `--diff`. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { runs } from "../generator/runs.ts";
 import { drawnProjects } from "../review/fix/drawn.ts";
@@ -84,8 +84,8 @@ withOracle(
   (tool) => judge(tool, seed + 1),
 );
 
-function judge(tool, seed) {
-  const projects = fc.sample(drawnProjects, { numRuns, seed, unbiased: true });
+async function judge(tool, seed) {
+  const projects = await fc.sample(drawnProjects, { numRuns, seed, plugins: [fc.unbiased()] });
 
   test.each([...projects.entries()])(
     `project %i of seed ${seed}`,

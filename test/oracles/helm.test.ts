@@ -2,7 +2,7 @@
 
 import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, parseDocument, stringify } from "yaml";
 import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
@@ -224,9 +224,9 @@ withOracle("helm", findHelms, (helms) => {
       expect(compared(one, oracle, change) ?? skipWithoutChart(context)).not.toEqual(right);
     });
 
-    test("of random programs", { timeout: 600_000 }, ({ task }: { task: Count }) => {
+    test("of random programs", { timeout: 600_000 }, async ({ task }: { task: Count }) => {
       task.meta.cases = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(resolved, (one) => {
           fc.pre(isSupported(helm, one));
           const result = compared(one, oracle);

@@ -4,7 +4,7 @@
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { oldestMinor } from "../../targets/k8s/target.ts";
@@ -123,8 +123,8 @@ function checkWith(server: ApiServer): void {
     );
   });
 
-  describe("the API server accepts", () => {
-    test.each([...sampleOf(fixtureDeployments(), 3), ...examplesFor("k8s")])(
+  describe("the API server accepts", async () => {
+    test.each([...(await sampleOf(fixtureDeployments(), 3)), ...examplesFor("k8s")])(
       "%s",
       (_name, one) => check([one]),
       minutes,
@@ -132,11 +132,11 @@ function checkWith(server: ApiServer): void {
 
     test(
       "random programs",
-      ({ task }: { task: Count }) => {
+      async ({ task }: { task: Count }) => {
         const supported = oneCluster.map(printProgram).filter(isTakenByKubernetes);
         const ten = fc.array(supported, { minLength: 10, maxLength: 10 });
         task.meta.cases = 0;
-        fc.assert(
+        await fc.assert(
           fc.property(ten, (texts) => {
             check(texts.map(resolveText));
             task.meta.cases = (task.meta.cases ?? 0) + texts.length;

@@ -1,7 +1,7 @@
 /** If `check --strict` passes for a program and the user's Compose files, Compose accepts the project. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { isSample } from "../generator/runs.ts";
 import { builtIfAccepted, drawnProjects } from "../review/guard/drawn-projects.ts";
@@ -15,7 +15,10 @@ const top = mkdtempSync(join(oracleFolder(), "merged-"));
 afterAll(() => rmSync(top, { recursive: true }));
 
 const accepted = [];
-for (const drawn of fc.sample(drawnProjects, { seed: Number(SEED), numRuns: Number(PROJECTS) })) {
+for (const drawn of await fc.sample(drawnProjects, {
+  seed: Number(SEED),
+  numRuns: Number(PROJECTS),
+})) {
   const files = await builtIfAccepted(drawn);
   if (files === undefined) continue;
 

@@ -4,7 +4,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { lineName } from "../../src/compiler/catalog/version.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
@@ -96,8 +96,8 @@ withOracle("milvus-config", findMilvusReader, (read) => {
     expectRead(readable);
   });
 
-  test("every key", { timeout: patience }, ({ task }) => {
-    const [head] = fc.sample(headOf("a").filter(isOfLine), 1) as [Head];
+  test("every key", { timeout: patience }, async ({ task }) => {
+    const [head] = (await fc.sample(headOf("a").filter(isOfLine), 1)) as [Head];
     const keys = freeKeys({ ...head, milvusVersion: release });
     const settings = keys.map((key) => `${key.name} ${quoted(otherValue(key))}`);
     const parts = settings.flatMap((_, at) => (at % 50 === 0 ? [settings.slice(at, at + 50)] : []));
@@ -111,10 +111,10 @@ withOracle("milvus-config", findMilvusReader, (read) => {
     expectRead([compiled(settings)]);
   });
 
-  test("random programs", { timeout: patience }, ({ task }) => {
+  test("random programs", { timeout: patience }, async ({ task }) => {
     const { seed, numRuns } = runs(100);
     const readable = resolved.filter(({ deployment }) => isOfLine(deployment));
-    const all = fc.sample(readable, { seed, numRuns });
+    const all = await fc.sample(readable, { seed, numRuns });
     task.meta.cases = all.length;
     expectRead(all);
   });

@@ -6,7 +6,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { operator } from "../../targets/operator/target.ts";
@@ -192,11 +192,11 @@ function checkWith(server: OperatorServer): void {
 
     test(
       "random programs",
-      ({ task }: { task: Count }) => {
+      async ({ task }: { task: Count }) => {
         const supported = resolved.filter((one) => isSupported(operator, one));
         const ten = fc.array(supported, { minLength: 10, maxLength: 10 });
         task.meta.cases = 0;
-        fc.assert(
+        await fc.assert(
           fc.property(ten, (all) => {
             check(all);
             task.meta.cases = (task.meta.cases ?? 0) + all.length;

@@ -1,5 +1,5 @@
 /** Compose and a strict API server accept what has passed `check --strict`, and its ports hold in what they read. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { isSample, patience, runs } from "../generator/runs.ts";
 import {
@@ -15,7 +15,7 @@ import { findCompose } from "./compose-tool.ts";
 import { run, withOracle } from "./support.ts";
 
 // Few of these programs pass, so a tenth of them would leave a target without any.
-const drawn = fc.sample(programs, { ...runs(1), numRuns: 400 });
+const drawn = await fc.sample(programs, { ...runs(1), numRuns: 400 });
 const all = (await Promise.all(drawn.map(outputsOf))).flat();
 
 function sampleFor(target: string): readonly Output[] {

@@ -1,7 +1,7 @@
 /** PyYAML, which podman-compose and many scripts use, reads the intended values in emitted Compose files. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import type { Checked } from "../../src/compiler/compile.ts";
@@ -63,8 +63,8 @@ withOracle("pyyaml", findPyYaml, (python) => {
     task.meta.cases = expectRead(all);
   }, 600_000);
 
-  test("random programs", ({ task }) => {
-    const texts = fc.sample(program.map(printProgram), runs(100));
+  test("random programs", async ({ task }) => {
+    const texts = await fc.sample(program.map(printProgram), runs(100));
     const all = texts
       .map((text) => compileText(text))
       .filter(({ diagnostics }) => diagnostics.every(({ severity }) => severity !== "error"));

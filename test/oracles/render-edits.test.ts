@@ -46,7 +46,7 @@ withOracle("renderers", findRenderers, (searched) => {
       const before = objectsOfMilvus();
       expect(before).toContain("milvus");
       const [reaching, missed]: string[][] = [[], []];
-      for (const { title, files: edited } of sampleOf(editsOf(files), 2)) {
+      for (const { title, files: edited } of await sampleOf(editsOf(files), 2)) {
         checkOut(edited);
         if ((objectsOfMilvus() ?? before) === before) continue;
         reaching.push(title);

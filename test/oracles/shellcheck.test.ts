@@ -49,8 +49,8 @@ function findings(script, shell = "bash") {
 withOracle(
   "shellcheck",
   () => (isThere("shellcheck") ? { oracle: undefined } : { reason: "there is no shellcheck" }),
-  () => {
-    test.each(sampleOf(programs, 2))("%s", (program) => {
+  async () => {
+    test.each(await sampleOf(programs, 2))("%s", (program) => {
       const role = program.startsWith("standalone") ? "standalone" : "mixcoord";
       for (const target of ["compose", "k8s"]) {
         const { script } = containerOf(`cluster a ${program}`, target, role);
@@ -65,7 +65,7 @@ withOracle(
       }
     });
 
-    test.each(sampleOf(Object.entries(moves), 3))(
+    test.each(await sampleOf(Object.entries(moves), 3))(
       "the script of a move: %s",
       async (_, [before, after]) => {
         const { files } = await scripted(before, after, { out: "my out" });
@@ -74,7 +74,7 @@ withOracle(
       },
     );
 
-    test.each(sampleOf(Object.entries(kubernetesMoves), 4))(
+    test.each(await sampleOf(Object.entries(kubernetesMoves), 4))(
       "a move on Kubernetes: %s",
       async (_, [before, after]) => {
         const script = (await scriptedPlainly(before, after)).files["move.sh"];

@@ -208,7 +208,7 @@ withOracle("site", findBrowser, (command) => {
       const withTables = listFiles(folder)
         .filter((name) => name.endsWith(".html"))
         .filter((name) => readFileSync(join(folder, name), "utf8").includes("<table"));
-      for (const name of sampleOf(withTables, 4)) {
+      for (const name of await sampleOf(withTables, 4)) {
         await page.goto(address + name);
         const excess = await page.evaluate(`Math.max(...[...document.querySelectorAll("table")]
           .map((table) => table.scrollWidth - table.parentElement.clientWidth))`);

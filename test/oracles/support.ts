@@ -17,14 +17,14 @@ export type Availability<T> =
 export function withOracle<T>(
   name: string,
   find: () => Availability<T>,
-  tests: (oracle: T) => void,
+  tests: (oracle: T) => void | Promise<void>,
 ): void {
   const { oracle, reason } = find();
   const required = !(process.env.MILVUSC_SKIP ?? "")
     .split(",")
     .some((one) => one === name || one === "all");
-  describe(name, () => {
-    if (reason === undefined) tests(oracle);
+  describe(name, async () => {
+    if (reason === undefined) await tests(oracle);
     else if (required) test("is available", () => expect.unreachable(`${name}: ${reason}`));
     else test.skip(`runs (skipped: ${reason})`, () => undefined);
   });

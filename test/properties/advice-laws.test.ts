@@ -3,7 +3,7 @@
  * `RUNS=1` takes all cases of each rule, and all other programs in place of a share.
  */
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { rules } from "../../src/compiler/rules/index.ts";
@@ -175,17 +175,17 @@ const manual = ["README.md", ...listFiles("docs").map((name) => `docs/${name}`)]
       readFileSync(path, "utf8").match(/(?<=^```(?:mvs)?\n)cluster [^`]*>\n(?=```)/gm) ?? [],
   );
 
-const generated = fc
-  .sample(soleCluster, runs(8))
-  .map((cluster) => printProgram({ clusters: [cluster] }));
+const generated = (await fc.sample(soleCluster, runs(8))).map((cluster) =>
+  printProgram({ clusters: [cluster] }),
+);
 
 describe.each([
   ["an example of a rule", examples, undefined, 1],
   ["a starter", starters, "production", 0.25],
   ["a program of the manual", manual, "production", 0.25],
   ["a generated program", generated, "production", 0.25],
-])("the fixes of %s", (_, programs, environment, share) => {
-  test.each(drawFrom(programs, process.env.RUNS ? 1 : isSample ? share / 4 : share))(
+])("the fixes of %s", async (_, programs, environment, share) => {
+  test.each(await drawFrom(programs, process.env.RUNS ? 1 : isSample ? share / 4 : share))(
     "%#",
     patience,
     async (text) => {

@@ -1,5 +1,5 @@
 /** `build` and `diff` agree, and what they find depends on the body of the old files alone. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
 import { toolVersion } from "../../src/base/version.ts";
 import { emittedFor } from "../../src/compiler/emit/emitted.ts";
@@ -91,10 +91,10 @@ const pairs = [];
 
 beforeAll(async () => {
   const { seed, numRuns } = runs(200);
-  for (const { old, target, edits } of fc.sample(family, {
+  for (const { old, target, edits } of await fc.sample(family, {
     seed,
     numRuns: numRuns + 50,
-    unbiased: true,
+    plugins: [fc.unbiased()],
   })) {
     if (pairs.length >= numRuns) break;
     const build = ["build", "c.mvs", "--target", target, "--out", "o"];
@@ -154,7 +154,7 @@ test("a program does not differ from its files, and each change of them is repor
   timeout: patience,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(soleCluster, fc.nat(), async (cluster, at) => {
+    fc.property(soleCluster, fc.nat(), async (cluster, at) => {
       const entries = cluster.entries.toSpliced(at % Math.max(1, cluster.entries.length), 1);
       const texts = [cluster, { ...cluster, entries }].map((one) =>
         printProgram({ clusters: [one] }),

@@ -1,5 +1,5 @@
 /** The smallest sample that a property gets has both modes, each queue and each statement, whatever the seed. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { targetBlocks } from "../../grammar/blocks.ts";
 import { products } from "../../src/compiler/catalog/products.ts";
@@ -13,7 +13,8 @@ import { turnCount } from "../generator/turns.ts";
 import { wholeCluster } from "../generator/whole.ts";
 import { statementWords, wordsIn, wordsOfTarget } from "../support/words.ts";
 
-const smallest = (arbitrary) => fc.sample(arbitrary, { ...runs(1), numRuns: turnCount });
+const smallest = async (arbitrary) =>
+  await fc.sample(arbitrary, { ...runs(1), numRuns: turnCount });
 const queues = products.filter(({ kind }) => kind === "queue").map(({ name }) => name);
 
 describe.each([
@@ -22,8 +23,8 @@ describe.each([
   ["several clusters", program.map(printProgram), []],
   ["deployments", resolved.map((one) => one.origins.placeOf([]).source.text), []],
 ])("%s", (_name, arbitrary, impossible) => {
-  test("are valid, and have both modes and each queue", patience, () => {
-    const checked = smallest(arbitrary).map(compileProgram);
+  test("are valid, and have both modes and each queue", patience, async () => {
+    const checked = (await smallest(arbitrary)).map(compileProgram);
     expect(checked.map(errorsOf).join("")).toBe("");
     const deployments = checked.map(({ resolved: [first] }) => first.deployment);
     expect(new Set(deployments.map(({ mode }) => mode))).toEqual(
@@ -34,22 +35,22 @@ describe.each([
     );
   });
 
-  test("have each statement, and each setting of a role", patience, () => {
-    const words = smallest(arbitrary).flatMap((text) => wordsIn(text));
+  test("have each statement, and each setting of a role", patience, async () => {
+    const words = (await smallest(arbitrary)).flatMap((text) => wordsIn(text));
     const missing = statementWords.filter((word) => !words.includes(word));
     expect(missing).toEqual(impossible);
   });
 });
 
-test("two clusters share an external store by its address, with their own channels", () => {
+test("two clusters share an external store by its address, with their own channels", async () => {
   const count = (text, pattern) => text.split(pattern).length - 1;
-  const texts = smallest(program.map(printProgram));
+  const texts = await smallest(program.map(printProgram));
   const sharing = texts.filter((text) => count(text, 'external etcd "10.0.0.5:2379"') > 1);
   expect(sharing.join("")).toMatch(/\.chanNamePrefix\.cluster "of-prod"/);
 });
 
-test("a larger sample has each setting of each target", patience, () => {
-  const texts = fc.sample(wholeCluster.map(printProgram), { ...runs(1), numRuns: 400 });
+test("a larger sample has each setting of each target", patience, async () => {
+  const texts = await fc.sample(wholeCluster.map(printProgram), { ...runs(1), numRuns: 400 });
   const words = new Set(texts.flatMap((text) => wordsIn(text)));
   const missing = Object.keys(targetBlocks)
     .flatMap(wordsOfTarget)
@@ -57,7 +58,7 @@ test("a larger sample has each setting of each target", patience, () => {
   expect(missing).toEqual([]);
 });
 
-test("a larger sample sets the prefix of channels by its former key too", () => {
-  const texts = fc.sample(oneCluster.map(printProgram), { ...runs(1), numRuns: 300 });
+test("a larger sample sets the prefix of channels by its former key too", async () => {
+  const texts = await fc.sample(oneCluster.map(printProgram), { ...runs(1), numRuns: 300 });
   expect(texts.join("")).toContain("common.chanNamePrefix.cluster");
 });

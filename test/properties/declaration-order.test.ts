@@ -1,5 +1,5 @@
 /** The order of statements does not matter: IR and output are the same. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compileProgram, outputOf } from "../generator/compiled.ts";
 import { oneCluster, program } from "../generator/program.ts";
@@ -34,8 +34,8 @@ function reordered({ clusters }: Program, chosen: readonly number[]): Program {
   };
 }
 
-test("the order of statements does not change the IR", patience, () => {
-  fc.assert(
+test("the order of statements does not change the IR", patience, async () => {
+  await fc.assert(
     fc.property(wholeProgram, keys, (written, chosen) => {
       const plain = compileProgram(printProgram(written));
       const other = compileProgram(printProgram(reordered(written, chosen)));
@@ -45,8 +45,8 @@ test("the order of statements does not change the IR", patience, () => {
   );
 });
 
-test("the order of statements does not change the output", patience, () => {
-  fc.assert(
+test("the order of statements does not change the output", patience, async () => {
+  await fc.assert(
     fc.property(oneCluster, keys, (written, chosen) => {
       const plain = compileProgram(printProgram(written));
       const other = compileProgram(printProgram(reordered(written, chosen)));
@@ -56,8 +56,8 @@ test("the order of statements does not change the output", patience, () => {
   );
 });
 
-test("the order of clusters does not change the clusters", patience, () => {
-  fc.assert(
+test("the order of clusters does not change the clusters", patience, async () => {
+  await fc.assert(
     fc.property(program, ({ clusters }) => {
       const { deployments } = compileProgram(printProgram({ clusters })).workspace;
       const backwards = compileProgram(printProgram({ clusters: [...clusters].reverse() }));

@@ -1,5 +1,5 @@
 /** `environment` changes only how strict the rules are, not what is deployed. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compileProgram, outputOf } from "../generator/compiled.ts";
 import { program } from "../generator/program.ts";
@@ -14,8 +14,8 @@ function bodies(text: string): ReadonlyMap<string, string> {
   return new Map(files.map(([path, file]) => [path, file.replace(/^.*milvusc:hash.*$/m, "")]));
 }
 
-test("another environment does not change the emitted files", patience, () => {
-  fc.assert(
+test("another environment does not change the emitted files", patience, async () => {
+  await fc.assert(
     fc.property(program.map(printProgram), (text) => {
       const written = text.replace(
         /\benvironment (?:test|production)\b/g,

@@ -1,5 +1,5 @@
 /** A child that extends a parent equals a cluster that contains all of the parent's statements. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compileProgram, errorsOf } from "../generator/compiled.ts";
 import { family } from "../generator/program.ts";
@@ -11,8 +11,8 @@ const texts = family.map(({ extended, flat }) => ({
   flat: printProgram(flat),
 }));
 
-test("a child equals a cluster that contains all statements itself", patience, () => {
-  fc.assert(
+test("a child equals a cluster that contains all statements itself", patience, async () => {
+  await fc.assert(
     fc.property(texts, ({ extended, flat }) => {
       const child = compileProgram(extended);
       const whole = compileProgram(flat);

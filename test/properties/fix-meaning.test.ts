@@ -1,5 +1,5 @@
 /** `--fix` on a valid program with one mistake gives the IR of that program, or leaves the file alone. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyFixes } from "../../src/base/diagnostics/fix.ts";
 import { rules } from "../../src/compiler/rules/index.ts";
@@ -32,11 +32,14 @@ function meaningOf(text) {
 
 const formatted = (text) => print(parse({ name: "main.mvs", text }).value);
 
-test("one mistake is undone, or left alone", patience, () => {
+test("one mistake is undone, or left alone", patience, async () => {
   const guesses = [];
   let undone = 0;
   const dice = fc.array(fc.nat(), { minLength: mistakes.length, maxLength: mistakes.length });
-  for (const [program, thrown] of fc.sample(fc.tuple(oneCluster, fc.noBias(dice)), runs(20))) {
+  for (const [program, thrown] of await fc.sample(
+    fc.tuple(oneCluster, fc.noBias(dice)),
+    runs(20),
+  )) {
     const original = fixed(formatted(printProgram(program)));
     const meaning = meaningOf(original);
     for (const [index, { name, inject }] of mistakes.entries()) {

@@ -1,7 +1,7 @@
 /** Fixes converge: fixing twice equals fixing once, no fix causes a new error, and comments are kept. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { applyEdits, applyFixes } from "../../src/base/diagnostics/fix.ts";
@@ -161,20 +161,20 @@ const fixable = "cluster a standalone < milvus v2.6.27 >";
 const sharedSizes = `cluster a distributed < milvus 2.6.27; environment production; roles { cpu 500m; memory 3Gi }
   storage minio { credentials secret keys } >`;
 
-test("fixes of random programs converge", patience, () => {
+test("fixes of random programs converge", patience, async () => {
   let corrected = 0;
   const converges = (text: string) => {
     corrected += expectConvergence(text);
   };
-  fc.assert(fc.property(faulty(4), converges), runs(12, fixable));
+  await fc.assert(fc.property(faulty(4), converges), runs(12, fixable));
   expect(corrected).toBeGreaterThan(0);
 });
 
-test("each suggested fix for a random program solves its diagnostic", patience, () => {
+test("each suggested fix for a random program solves its diagnostic", patience, async () => {
   let answered = 0;
   const isAnswered = (text: string) => {
     answered += expectAnswers(text);
   };
-  fc.assert(fc.property(faulty(1), isAnswered), runs(15, fixable, sharedSizes));
+  await fc.assert(fc.property(faulty(1), isAnswered), runs(15, fixable, sharedSizes));
   expect(answered).toBeGreaterThan(0);
 });

@@ -1,5 +1,5 @@
 /** If a workload grows, the plan has both totals, and its statements keep each role's nodes where they hold the data. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
 import { spellOutSize } from "../../src/compiler/model/size.ts";
@@ -50,7 +50,7 @@ test("more data gives both totals, and statements that keep the nodes", patience
   const seen = { totals: 0, kept: 0, outgrown: 0 };
 
   await fc.assert(
-    fc.asyncProperty(growth, async (sample) => {
+    fc.property(growth, async (sample) => {
       const { target, vectors, factor } = sample;
       const [old, now] = [vectors, vectors * factor].map((count) => programOf(sample, count));
       const run = (...more) =>

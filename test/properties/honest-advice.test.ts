@@ -1,5 +1,5 @@
 /** A fix changes what its finding is about, and a suggested statement loses no value in silence. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { build, check } from "../../src/index.ts";
@@ -54,7 +54,7 @@ async function listImages(text) {
 test("if a fix removes a finding about what runs, the output changes", patience, async () => {
   let fixCount = 0;
   await fc.assert(
-    fc.asyncProperty(oldCluster, async (text) => {
+    fc.property(oldCluster, async (text) => {
       const findings = (await check(sourcesOf(text))).filter(({ code }) =>
         aboutReleases.test(code),
       );
@@ -131,7 +131,7 @@ test(
   async () => {
     let suggestions = 0;
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         heads,
         settings,
         pick("k8s", "helm"),

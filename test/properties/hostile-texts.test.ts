@@ -1,5 +1,5 @@
 /** Containers, volumes and files contain any text exactly as it was written. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { compileProgram } from "../generator/compiled.ts";
@@ -125,8 +125,8 @@ describe("hostile texts are passed on unchanged", () => {
   test.each(Object.entries(places))(
     "in %s",
     patience,
-    (_, { prefix = "", program, arrives, refuses }) => {
-      fc.assert(
+    async (_, { prefix = "", program, arrives, refuses }) => {
+      await fc.assert(
         fc.property(hostileText, (hostile) => {
           const text = prefix + hostile;
           fc.pre(refuses?.(text) !== true);
@@ -145,9 +145,9 @@ const comments: Readonly<Record<string, (text: string) => string>> = {
   "a host's name": (text) => cluster(`host ${text}`),
 };
 
-test.each(Object.entries(comments))("%s is only in comments", patience, (_, program) => {
+test.each(Object.entries(comments))("%s is only in comments", patience, async (_, program) => {
   const plain = fileOf(program('"plain"'));
-  fc.assert(
+  await fc.assert(
     fc.property(hostileText, (text) => {
       expect(fileOf(program(quoted(text)))?.file).toEqual(plain?.file);
     }),

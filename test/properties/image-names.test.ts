@@ -1,5 +1,5 @@
 /** CRI-O refuses an image without a registry. test/oracles/helm.test.ts asks the same of the rendered chart. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { imagesOf } from "../../src/compiler/emit/emitted.ts";
 import { isKubernetes } from "../../src/compiler/model/queries.ts";
@@ -12,9 +12,9 @@ import { hasRegistry } from "../oracles/charts/properties.ts";
 
 const kubernetes = targets.filter(({ name }) => isKubernetes(name));
 
-test("each image that a Kubernetes target names has a registry", patience, () => {
+test("each image that a Kubernetes target names has a registry", patience, async () => {
   const judged = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(resolved, (one) => {
       for (const target of kubernetes.filter((each) => isSupported(each, one))) {
         const images = [...imagesOf(one, target)];

@@ -2,7 +2,7 @@
  * Names that each JavaScript object has, such as `constructor`, are ordinary words: at any place in a program, they are
  * treated like any other unknown word.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { compileProgram, isAccepted, outputOf } from "../generator/compiled.ts";
@@ -37,8 +37,8 @@ function answerTo(tokens: readonly string[], index: number, word: string) {
   };
 }
 
-test("a name that each object has is treated like any other word", patience, () => {
-  fc.assert(
+test("a name that each object has is treated like any other word", patience, async () => {
+  await fc.assert(
     fc.property(program, fc.nat(), fc.constantFrom(...words), (written, at, [word, other]) => {
       const tokens = tokensOf(written);
       const places = tokens.flatMap((token, index) => (/^["\w]/.test(token) ? [index] : []));

@@ -2,7 +2,7 @@
  * In any valid program, an injected fault adds one diagnostic, at its place. After the fault is removed, the diagnostics
  * are those of the original program.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Edit } from "../../src/base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../src/base/diagnostics/fix.ts";
@@ -37,8 +37,8 @@ function inverted(edits: readonly Edit[], changed: string): readonly Edit[] {
 test(
   "an injected fault is reported at its place and nowhere else, and disappears with the fault",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(text, first, (written, start) => {
         const checked = compileProgram(written);
         const [subject] = subjectsOf(parse({ name: "main.mvs", text: written }).value, checked);

@@ -1,5 +1,5 @@
 /** White space, comments, final semicolons and line ends do not matter. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compileProgram, outputOf } from "../generator/compiled.ts";
 import { layOut, layout } from "../generator/layout.ts";
@@ -8,8 +8,8 @@ import { patience, runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
 import { wholeProgram } from "../generator/whole.ts";
 
-test("the layout of a program changes neither the IR nor the diagnostics", patience, () => {
-  fc.assert(
+test("the layout of a program changes neither the IR nor the diagnostics", patience, async () => {
+  await fc.assert(
     fc.property(wholeProgram, layout, (written, chosen) => {
       const plain = compileProgram(printProgram(written));
       const laidOut = compileProgram(layOut(written, chosen));
@@ -22,8 +22,8 @@ test("the layout of a program changes neither the IR nor the diagnostics", patie
   );
 });
 
-test("the layout of a program does not change the output", patience, () => {
-  fc.assert(
+test("the layout of a program does not change the output", patience, async () => {
+  await fc.assert(
     fc.property(oneCluster, layout, (written, chosen) => {
       const plain = compileProgram(printProgram(written));
       expect(outputOf(compileProgram(layOut(written, chosen)))).toEqual(outputOf(plain));

@@ -2,7 +2,7 @@
  * Programs with random changes: all of them parse, and every command ends normally. `RUNS=1000` tries a thousand times
  * as many, and lists those that took more than two seconds.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../src/cli/run.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
@@ -21,8 +21,8 @@ const changedPrograms = fc
 /** A long run takes hours. */
 const patience = { timeout: 24 * 3_600_000 };
 
-test("all parse, and valid ones can be formatted", patience, () => {
-  fc.assert(
+test("all parse, and valid ones can be formatted", patience, async () => {
+  await fc.assert(
     fc.property(changedPrograms, ({ [main]: text = "" }) => {
       const { value, diagnostics } = parse({ name: main, text });
       const once = print(value);
@@ -45,7 +45,7 @@ test("every command ends normally", patience, async () => {
   const slow: { readonly seconds: number; readonly command: string; readonly text?: string }[] = [];
   const count = runs(100);
   await fc.assert(
-    fc.asyncProperty(changedPrograms, fc.constantFrom(...commands), async (files, command) => {
+    fc.property(changedPrograms, fc.constantFrom(...commands), async (files, command) => {
       const host = createMemoryHost({ files });
       const { user } = process.cpuUsage();
       const exit = await run(command.split(" "), host);

@@ -1,7 +1,7 @@
 /** YAML files in which values have the wrong type: `check`, `diff` and `import` report them, and never crash. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import { runs } from "../generator/runs.ts";
@@ -61,7 +61,7 @@ const mutations = fc.array(fc.tuple(position, fc.constantFrom(...oddValues)), {
 
 test("no command exits with the code of a bug", { timeout: 24 * 3_600_000 }, async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...repositories),
       position,
       mutations,

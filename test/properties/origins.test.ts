@@ -1,5 +1,5 @@
 /** Each value of the IR has an origin: words in the program, or a reason. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type IrPath, type Origin, publicationPath } from "../../src/compiler/model/origins.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
@@ -33,8 +33,8 @@ function edgesOf(text: string): { readonly starts: Set<number>; readonly ends: S
   return { starts, ends };
 }
 
-test("each value has an origin, and its place consists of whole words", patience, () => {
-  fc.assert(
+test("each value has an origin, and its place consists of whole words", patience, async () => {
+  await fc.assert(
     fc.property(resolved, ({ deployment, origins }) => {
       for (const path of leaves(deployment))
         expect(origins.placeOf(path as IrPath), path.join()).toBeDefined();
@@ -52,11 +52,11 @@ test("each value has an origin, and its place consists of whole words", patience
 test(
   "a default has a source, and a derived value names the values that it follows from",
   patience,
-  () => {
+  async () => {
     const saysWhy = (origin: Origin) =>
       origin.kind === "written" ||
       (origin.kind === "default" ? origin.source : origin.because).trim().length > 10;
-    fc.assert(
+    await fc.assert(
       fc.property(resolved, ({ origins }) => {
         for (const [path, origin] of origins.entries()) {
           expect(saysWhy(origin), path).toBe(true);
@@ -69,8 +69,8 @@ test(
   },
 );
 
-test("a written value is found at its words", patience, () => {
-  fc.assert(
+test("a written value is found at its words", patience, async () => {
+  await fc.assert(
     fc.property(resolved, ({ deployment, origins }) => {
       const wordsOf = (path: IrPath) => {
         const origin = origins.get(path);
@@ -105,8 +105,8 @@ test("a written value is found at its words", patience, () => {
   );
 });
 
-test("an origin belongs to the program that was read", patience, () => {
-  fc.assert(
+test("an origin belongs to the program that was read", patience, async () => {
+  await fc.assert(
     fc.property(resolved, ({ origins }) => {
       const sources = new Set(
         [...origins.entries()].flatMap(([, one]) =>

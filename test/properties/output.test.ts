@@ -1,5 +1,5 @@
 /** The output depends only on the program: no exceptions, always the same bytes, valid YAML for each parser. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { compileAnew, compileProgram, outputOf } from "../generator/compiled.ts";
@@ -23,8 +23,8 @@ function setVariable(name: string, value: string | undefined): void {
 test(
   "each target that supports a valid program emits the same YAML for version 1.1 and 1.2",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(text, (written) => {
         for (const [path, content] of outputOf(compileProgram(written))) {
           if (!/\.ya?ml$/.test(path) || content.includes("{{")) continue;
@@ -37,13 +37,13 @@ test(
           expect(values(old), path).toEqual(values(current));
         }
       }),
-      runs(12, ...someStarters(0).map(printProgram)),
+      runs(12, ...(await someStarters(0)).map(printProgram)),
     );
   },
 );
 
-test("two runs give the same bytes, in any time zone and language", patience, () => {
-  fc.assert(
+test("two runs give the same bytes, in any time zone and language", patience, async () => {
+  await fc.assert(
     fc.property(text, fc.constantFrom("Asia/Tokyo", "America/St_Johns"), (written, zone) => {
       const first = outputOf(compileProgram(written));
       setVariable("TZ", zone);
@@ -54,9 +54,9 @@ test("two runs give the same bytes, in any time zone and language", patience, ()
   );
 });
 
-test("the output contains neither the machine nor the time", patience, () => {
+test("the output contains neither the machine nor the time", patience, async () => {
   const year = String(new Date().getFullYear());
-  fc.assert(
+  await fc.assert(
     fc.property(text, (written) => {
       for (const [path, content] of outputOf(compileProgram(written))) {
         expect(content, path).not.toContain(process.cwd());

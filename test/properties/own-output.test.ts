@@ -1,5 +1,5 @@
 /** `check` finds no error in the files that `build` wrote for a program without errors. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { check } from "../../src/index.ts";
 import { targets } from "../../targets/all.ts";
@@ -24,14 +24,16 @@ async function errorsInOutput(text: string): Promise<string[]> {
 }
 
 test("generated programs", { timeout: 900_000 }, async () => {
-  const texts = fc.sample(wholeCluster, runs(6)).concat(someStarters(3)).map(printProgram);
+  const texts = (await fc.sample(wholeCluster, runs(6)))
+    .concat(await someStarters(3))
+    .map(printProgram);
   const valid = texts.filter((text) => isAccepted(compileProgram(text)));
   expect(valid.length).toBeGreaterThan(texts.length / 2);
   for (const text of valid) expect.soft(await errorsInOutput(text), text).toEqual([]);
 });
 
 test("generated primaries", { timeout: 900_000 }, async () => {
-  const texts = fc.sample(withStandby.map(printProgram), runs(4));
+  const texts = await fc.sample(withStandby.map(printProgram), runs(4));
   const valid = texts.filter((text) => isAccepted(compileProgram(text)));
   expect(valid.length).toBeGreaterThan(0);
   for (const text of valid) expect.soft(await errorsInOutput(text), text).toEqual([]);

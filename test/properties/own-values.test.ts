@@ -1,5 +1,5 @@
 /** After an import and any edits, a program that builds is true of its output, and no finding has vanished. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { check } from "../../src/index.ts";
 import { patience, runs } from "../generator/runs.ts";
@@ -13,7 +13,7 @@ import {
   travel,
 } from "../review/merged/journeys.ts";
 
-const samples = fc.sample(journeys, { ...runs(20), unbiased: true });
+const samples = await fc.sample(journeys, { ...runs(20), plugins: [fc.unbiased()] });
 
 test(
   "the build fails, or Milvus has the program's authentication, version and stores",

@@ -1,5 +1,5 @@
 /** In the picture of any program, no shapes overlap and no connection is missing. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { pictureOf } from "../../src/compiler/graph/picture/picture.ts";
 import type { Line, Picture, Shape } from "../../src/compiler/graph/picture/shapes.ts";
@@ -87,8 +87,8 @@ function problemsOf(picture: Picture): string[] {
   ];
 }
 
-test("no shapes, texts or lines overlap", patience, () => {
-  fc.assert(
+test("no shapes, texts or lines overlap", patience, async () => {
+  await fc.assert(
     fc.property(resolved, (one) => {
       expect(problemsOf(pictureOf(one))).toEqual([]);
     }),
@@ -96,8 +96,8 @@ test("no shapes, texts or lines overlap", patience, () => {
   );
 });
 
-test("marks for findings are at their components", patience, () => {
-  fc.assert(
+test("marks for findings are at their components", patience, async () => {
+  await fc.assert(
     fc.property(resolved, (one) => {
       const { components } = one.deployment;
       const diagnostics = components.flatMap(({ name: component }) =>
@@ -119,8 +119,8 @@ function marksIn(shapes: readonly Shape[]): number {
   return shapes.reduce((sum, one) => sum + Number(one.look === "mark") + marksIn(one.shapes), 0);
 }
 
-test("each connection between cards has one line", patience, () => {
-  fc.assert(
+test("each connection between cards has one line", patience, async () => {
+  await fc.assert(
     fc.property(resolved, (one) => {
       const { lines, shapes } = pictureOf(one);
       const namesIn = (shape: Shape): string[] => [

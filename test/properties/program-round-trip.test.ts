@@ -1,5 +1,5 @@
 /** The formatter does not change the meaning: a formatted program has the same IR. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "../../src/compiler/syntax/parse.ts";
 import { print } from "../../src/compiler/syntax/print.ts";
@@ -16,8 +16,8 @@ const anyLayout = fc
 test(
   "a formatted program resolves to the same IR, and formatting it again changes nothing",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(anyLayout, (text) => {
         const { value, diagnostics } = parse({ name: "main.mvs", text });
         expect(diagnostics).toEqual([]);
@@ -25,7 +25,7 @@ test(
         expect(compileProgram(formatted).workspace).toEqual(compileProgram(text).workspace);
         expect(print(parse({ name: "main.mvs", text: formatted }).value)).toBe(formatted);
       }),
-      runs(20, ...someStarters(1).map(printProgram)),
+      runs(20, ...(await someStarters(1)).map(printProgram)),
     );
   },
 );

@@ -1,5 +1,5 @@
 /** More replicas remove no connection. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { deployedFrom } from "../generator/compiled.ts";
@@ -30,8 +30,8 @@ function withReplicas(cluster: Cluster, role: string, count: number): Cluster {
   return { ...cluster, entries: changed };
 }
 
-test("more replicas remove no connection", patience, () => {
-  fc.assert(
+test("more replicas remove no connection", patience, async () => {
+  await fc.assert(
     fc.property(soleCluster, die, (cluster, thrown) => {
       fc.pre(cluster.mode === "distributed");
       const before = deployedFrom(cluster);

@@ -1,5 +1,5 @@
 /** With any input, each command ends with diagnostics and an exit code, never with a crash. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { commands } from "../../src/cli/commands/index.ts";
 import { run } from "../../src/cli/run.ts";
@@ -87,8 +87,8 @@ test.each([
   ["token anyText in a cluster", inCluster, 60],
   ["token anyText", anyText, 60],
   ["random bytes", bytes, 60],
-])("%s cause diagnostics, and valid ones are emitted", patience, (_, anyText, count) => {
-  fc.assert(
+])("%s cause diagnostics, and valid ones are emitted", patience, async (_, anyText, count) => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       const checked = compileProgram(text);
       for (const { primary, message } of checked.diagnostics) {
@@ -138,7 +138,7 @@ const anything = fc.oneof({ weight: 3, arbitrary: slips }, inCluster, anyText, b
 
 test("each command ends with 0, 1 or 2 for any file", patience, async () => {
   await fc.assert(
-    fc.asyncProperty(anything, fc.constantFrom(...lines), async (text, line) => {
+    fc.property(anything, fc.constantFrom(...lines), async (text, line) => {
       await exitOf(line, text);
     }),
     runs(30),
@@ -176,7 +176,7 @@ test("each command line ends with 0, 1 or 2", patience, async () => {
   const ending = Object.keys(commands).filter((name) => name !== "lsp");
   const commandNames = fc.constantFrom(...ending, "__proto__", "nothing");
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       commandNames,
       fc.array(fc.oneof({ weight: 5, arbitrary: flags }, hostileText), { maxLength: 6 }),
       async (name, rest) => {

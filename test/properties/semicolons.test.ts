@@ -1,7 +1,7 @@
 /** A line break ends a statement like `;`: a program means the same with and without `;` at line ends. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyEdits } from "../../src/base/diagnostics/fix.ts";
 import { spanOf } from "../../src/base/text/source.ts";
@@ -43,13 +43,17 @@ test.each(readdirSync(fixtures))("%s means the same with `;` at line ends", (nam
   expect(print(value)).toBe(text);
 });
 
-test("the output of a program is the same with and without `;` at line ends", patience, () => {
-  fc.assert(
-    fc.property(wholeCluster, (written) => {
-      const ended = printProgram(written);
-      const plain = ended.replaceAll(";\n", "\n");
-      expect(outputOf(compileProgram(plain))).toEqual(outputOf(compileProgram(ended)));
-    }),
-    runs(10, ...someStarters(7)),
-  );
-});
+test(
+  "the output of a program is the same with and without `;` at line ends",
+  patience,
+  async () => {
+    await fc.assert(
+      fc.property(wholeCluster, (written) => {
+        const ended = printProgram(written);
+        const plain = ended.replaceAll(";\n", "\n");
+        expect(outputOf(compileProgram(plain))).toEqual(outputOf(compileProgram(ended)));
+      }),
+      runs(10, ...(await someStarters(7))),
+    );
+  },
+);

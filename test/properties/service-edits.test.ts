@@ -1,5 +1,5 @@
 /** After each edit, also of an imported file, the service reports what the compiler reports for the whole text. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/compiler/compile.ts";
 import { Program } from "../../src/editor/program.ts";
@@ -58,7 +58,7 @@ test(
   patience,
   async () => {
     await fc.assert(
-      fc.asyncProperty(edited, async ({ files, changes }) => {
+      fc.property(edited, async ({ files, changes }) => {
         const sources = new Map<string, SourceFile>();
         for (const [name, text] of Object.entries(files)) sources.set(name, { name, text });
         const load = (file: string) =>

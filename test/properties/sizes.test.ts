@@ -1,5 +1,5 @@
 /** Laws of the sizes that workloads derive. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { deploymentLoadOf } from "../../src/compiler/catalog/sizing/copies.ts";
 import { isKnownToTool } from "../../src/compiler/catalog/sizing/estimate.ts";
@@ -84,35 +84,39 @@ function programOf({ mode, version, config, workloads }, nameOf = (index) => `w$
 
 const deploymentOf = (text) => compileText(text, { rules: [] }).resolved[0].deployment;
 
-test("the derived sizes pass `check` for memory and local disks on each target", patience, () => {
-  const rules = [workloadExceedsMemory, oversizedSegment, unsupportedWorkload];
-  const target = fc.constantFrom("k8s", "compose", "helm", "operator");
-  const property = fc.property(cluster, target, (drawn, name) => {
-    const text = programOf(drawn).replace(/>$/, `; target ${name} { } >`);
-    const { diagnostics, resolved } = compileText(text, { rules });
+test(
+  "the derived sizes pass `check` for memory and local disks on each target",
+  patience,
+  async () => {
+    const rules = [workloadExceedsMemory, oversizedSegment, unsupportedWorkload];
+    const target = fc.constantFrom("k8s", "compose", "helm", "operator");
+    const property = fc.property(cluster, target, (drawn, name) => {
+      const text = programOf(drawn).replace(/>$/, `; target ${name} { } >`);
+      const { diagnostics, resolved } = compileText(text, { rules });
 
-    // A standalone's claim holds data, so it keeps a released size, and no key changes it.
-    const workloads = workloadsOf(resolved[0].deployment);
-    const keepsClaim =
-      workloads.every(isKnownToTool) ||
-      drawn.config.includes("vectorIndex") ||
-      drawn.version < "2.6";
-    const isAboutClaim = ({ code, params, variant, severity, fixes }) =>
-      keepsClaim &&
-      code === "workload-exceeds-memory" &&
-      ["disk", "mapped"].includes(variant) &&
-      params.role === "standalone" &&
-      severity === "warning" &&
-      fixes.length === 1;
-    const findings = diagnostics.filter(
-      (finding) => rules.some(({ code }) => code === finding.code) && !isAboutClaim(finding),
-    );
-    expect(described({ diagnostics: findings }), text).toBe("");
-  });
-  fc.assert(property, runs(300));
-});
+      // A standalone's claim holds data, so it keeps a released size, and no key changes it.
+      const workloads = workloadsOf(resolved[0].deployment);
+      const keepsClaim =
+        workloads.every(isKnownToTool) ||
+        drawn.config.includes("vectorIndex") ||
+        drawn.version < "2.6";
+      const isAboutClaim = ({ code, params, variant, severity, fixes }) =>
+        keepsClaim &&
+        code === "workload-exceeds-memory" &&
+        ["disk", "mapped"].includes(variant) &&
+        params.role === "standalone" &&
+        severity === "warning" &&
+        fixes.length === 1;
+      const findings = diagnostics.filter(
+        (finding) => rules.some(({ code }) => code === finding.code) && !isAboutClaim(finding),
+      );
+      expect(described({ diagnostics: findings }), text).toBe("");
+    });
+    await fc.assert(property, runs(300));
+  },
+);
 
-test("more data never needs less", patience, () => {
+test("more data never needs less", patience, async () => {
   const growth = fc.constantFrom(1.01, 1.1, 1.5, 4);
   const property = fc.property(cluster, growth, (drawn, factor) => {
     const [first, ...others] = drawn.workloads;
@@ -135,10 +139,10 @@ test("more data never needs less", patience, () => {
       drawn.mode === "standalone" ? before.disk * 2 ** 30 : before.diskBytes,
     );
   });
-  fc.assert(property, runs(200));
+  await fc.assert(property, runs(200));
 });
 
-test("splitting a workload into two changes no size", patience, () => {
+test("splitting a workload into two changes no size", patience, async () => {
   const property = fc.property(cluster, fc.integer({ min: 1, max: 99 }), (drawn, percent) => {
     const [first, ...others] = drawn.workloads;
     const part = Math.floor((first.vectors * percent) / 100);
@@ -149,15 +153,15 @@ test("splitting a workload into two changes no size", patience, () => {
       deploymentOf(programOf(drawn)).components,
     );
   });
-  fc.assert(property, runs(100));
+  await fc.assert(property, runs(100));
 });
 
-test("a name changes no size", patience, () => {
+test("a name changes no size", patience, async () => {
   const property = fc.property(cluster, (drawn) => {
     const unnamed = programOf(drawn, (index) => ["", "z", "b"][index]);
     expect(deploymentOf(unnamed).components, unnamed).toEqual(
       deploymentOf(programOf(drawn)).components,
     );
   });
-  fc.assert(property, runs(50));
+  await fc.assert(property, runs(50));
 });

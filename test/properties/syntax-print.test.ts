@@ -1,5 +1,5 @@
 /** The formatter changes only the layout, and formatting twice changes nothing. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Document } from "../../src/compiler/syntax/ast.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
@@ -20,8 +20,8 @@ function comments(document: Document): string[] {
   return document.comments.map(({ text }) => text.trimEnd().replace(/\r\n?/g, "\n"));
 }
 
-test("a formatted program has the same syntax tree and the same comments", () => {
-  fc.assert(
+test("a formatted program has the same syntax tree and the same comments", async () => {
+  await fc.assert(
     fc.property(anyLayout, (text) => {
       const before = parsed(text);
       const after = parsed(print(before));
@@ -32,8 +32,8 @@ test("a formatted program has the same syntax tree and the same comments", () =>
   );
 });
 
-test("formatting twice equals formatting once", () => {
-  fc.assert(
+test("formatting twice equals formatting once", async () => {
+  await fc.assert(
     fc.property(anyLayout, (text) => {
       const once = print(parsed(text));
       expect(print(parsed(once))).toBe(once);
@@ -42,8 +42,8 @@ test("formatting twice equals formatting once", () => {
   );
 });
 
-test("formatted lines have no trailing white space, and there are never two empty lines in a row", () => {
-  fc.assert(
+test("formatted lines have no trailing white space, and there are never two empty lines in a row", async () => {
+  await fc.assert(
     fc.property(anyLayout, (text) => {
       const once = print(parsed(text));
       expect(once).not.toMatch(/[ \t]\n|\n\n\n|^\n/);
@@ -53,8 +53,8 @@ test("formatted lines have no trailing white space, and there are never two empt
   );
 });
 
-test("CRLF and a byte order mark are kept", () => {
-  fc.assert(
+test("CRLF and a byte order mark are kept", async () => {
+  await fc.assert(
     fc.property(programText, (text) => {
       const plain = print(parsed(text));
       const foreign = text.replaceAll("\n", "\r\n");

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: people write them into programs
 /** Any text parses, each diagnostic has a place, and safe fixes are safe. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
@@ -39,8 +39,8 @@ test.each([
   ["token anyText", anyText],
   ["token anyText in a cluster", inCluster],
   ["random code points", noise],
-])("%s never throws, and each place is inside of the source", (_, anyText) => {
-  fc.assert(
+])("%s never throws, and each place is inside of the source", async (_, anyText) => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       const { value, diagnostics } = parse({ name: "a.mvs", text });
       for (const { primary, labels, fixes } of diagnostics)
@@ -83,8 +83,8 @@ function alike({ code, message }: Diagnostic, found: readonly Diagnostic[]): num
   return found.filter((other) => other.code === code && other.message === message).length;
 }
 
-test("a safe fix of a syntax error removes its diagnostic, and the number of diagnostics does not grow", () => {
-  fc.assert(
+test("a safe fix of a syntax error removes its diagnostic, and the number of diagnostics does not grow", async () => {
+  await fc.assert(
     fc.property(programTokens, slip, (tokens, change) => {
       const source = { name: "a.mvs", text: withSlip(tokens, change).join(" ") };
       const { diagnostics } = parse(source);

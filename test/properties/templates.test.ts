@@ -1,5 +1,5 @@
 /** A program that is split over templates and files has the output of the whole. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { statements } from "../../grammar/vocabulary.ts";
 import { bind } from "../../src/compiler/bind/bind.ts";
@@ -128,9 +128,9 @@ test("the lines have each repeatable statement several times", () => {
 test.each(Object.entries(linesByMode))(
   "a %s inherits each repeated statement",
   patience,
-  (mode, lines) => {
+  async (mode, lines) => {
     const allInTemplate = [lines.map(() => 0), 2];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(levels, fileCount), ([drawn, count]) => {
         const [split, whole] = compileBoth(
           mode,
@@ -146,11 +146,11 @@ test.each(Object.entries(linesByMode))(
   },
 );
 
-test("a generated cluster is the same when split", patience, () => {
+test("a generated cluster is the same when split", patience, async () => {
   const print = (entry) =>
     printProgram({ clusters: [{ name: "a", entries: [entry] }] }).replace(/^.*\n|\n>\n$/g, "");
 
-  fc.assert(
+  await fc.assert(
     fc.property(soleCluster, levels, fileCount, ({ mode, entries }, drawn, count) => {
       // `out` is not inherited, a child's `root-path` overrides those of stores, and its networks replace all others.
       const levelOf = (line, at) => {

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   hasFeature,
@@ -129,8 +129,8 @@ test("every fixture", patience, () => {
   }
 });
 
-test("random programs", patience, () => {
-  fc.assert(
+test("random programs", patience, async () => {
+  await fc.assert(
     fc.property(program.map(printProgram), fc.constantFrom(...targets), (text, target) =>
       checkPlans(text, target),
     ),

@@ -1,5 +1,5 @@
 /** Statements also take effect in combination: volumes are mounted and visible, and helpers reach their peers. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
@@ -35,9 +35,9 @@ const combinations = [
   backingUp("s3.example.com:443", "dumps:9000", joining),
 ];
 
-function forEachCluster(check: (cluster: Resolved) => void): void {
+async function forEachCluster(check: (cluster: Resolved) => void): Promise<void> {
   for (const text of combinations) expect(compileProgram(text).resolved, text).toHaveLength(1);
-  fc.assert(
+  await fc.assert(
     fc.property(wholeCluster.map(printProgram), (text) => {
       for (const cluster of compileProgram(text).resolved) check(cluster);
     }),
@@ -79,8 +79,8 @@ function isReportedAt(cluster: Resolved, path): boolean {
   return compose.supports(cluster).some(({ primary }) => primary === place);
 }
 
-test("no mount hides a part of a persistent volume", patience, () => {
-  forEachCluster((cluster) => {
+test("no mount hides a part of a persistent volume", patience, async () => {
+  await forEachCluster((cluster) => {
     for (const { containers, volumes } of podsOf(cluster))
       for (const { volumeMounts = [] } of containers) {
         const claims = volumeMounts.filter(({ name }) =>
@@ -100,8 +100,8 @@ test("no mount hides a part of a persistent volume", patience, () => {
   });
 });
 
-test("every declared volume is mounted, or its statement is reported", patience, () => {
-  forEachCluster((cluster) => {
+test("every declared volume is mounted, or its statement is reported", patience, async () => {
+  await forEachCluster((cluster) => {
     for (const { containers, volumes } of podsOf(cluster)) {
       const mounted = containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
       expect(new Set(mounted.map(({ name }) => name))).toEqual(
@@ -140,49 +140,53 @@ test("every declared volume is mounted, or its statement is reported", patience,
   });
 });
 
-test("on Compose, each service reaches what it connects to, or that is reported", patience, () => {
-  forEachCluster((cluster) => {
-    const { deployment } = cluster;
-    const file = composeFileOf(cluster);
-    if (file === undefined) return;
+test(
+  "on Compose, each service reaches what it connects to, or that is reported",
+  patience,
+  async () => {
+    await forEachCluster((cluster) => {
+      const { deployment } = cluster;
+      const file = composeFileOf(cluster);
+      if (file === undefined) return;
 
-    const serviceOf = (name: string): Tree => {
-      const component = deployment.components.find((candidate) => candidate.name === name);
-      return component && file.services[serviceNames(component, deployment)[0]];
-    };
-    const networksOf = ({ networks = [] }: Tree = {}): readonly string[] =>
-      Array.isArray(networks) ? networks : Object.keys(networks);
-    const joined = Object.keys(file.networks).filter((key) => file.networks[key].external);
-    const isJoinReported = compose
-      .supports(cluster)
-      .some(({ primary }) => primary.source.text.startsWith("join", primary.start));
+      const serviceOf = (name: string): Tree => {
+        const component = deployment.components.find((candidate) => candidate.name === name);
+        return component && file.services[serviceNames(component, deployment)[0]];
+      };
+      const networksOf = ({ networks = [] }: Tree = {}): readonly string[] =>
+        Array.isArray(networks) ? networks : Object.keys(networks);
+      const joined = Object.keys(file.networks).filter((key) => file.networks[key].external);
+      const isJoinReported = compose
+        .supports(cluster)
+        .some(({ primary }) => primary.source.text.startsWith("join", primary.start));
 
-    for (const { from, to } of deployment.connections) {
-      const caller = serviceOf(from);
-      const networks = networksOf(caller);
-      const external = deployment.externals.find(({ name }) => name === to);
-      if (external === undefined) {
-        const entrances = [...networksOf(serviceOf(to)), ...networksOf(file.services.balancer)];
+      for (const { from, to } of deployment.connections) {
+        const caller = serviceOf(from);
+        const networks = networksOf(caller);
+        const external = deployment.externals.find(({ name }) => name === to);
+        if (external === undefined) {
+          const entrances = [...networksOf(serviceOf(to)), ...networksOf(file.services.balancer)];
+          expect(
+            networks.some((key) => entrances.includes(key)),
+            `${from} to ${to}`,
+          ).toBe(true);
+          continue;
+        }
+
         expect(
-          networks.some((key) => entrances.includes(key)),
+          networks.some((key) => !file.networks[key].internal),
           `${from} to ${to}`,
         ).toBe(true);
-        continue;
+        for (const { host } of external.addresses) {
+          if (host === "host.docker.internal")
+            expect(caller.extra_hosts, from).toEqual([`${host}:host-gateway`]);
+          if (/^[\w-]+$/.test(host) && joined.length > 0 && !isJoinReported)
+            expect(
+              networks.some((key) => joined.includes(key)),
+              `${from} to ${host}`,
+            ).toBe(true);
+        }
       }
-
-      expect(
-        networks.some((key) => !file.networks[key].internal),
-        `${from} to ${to}`,
-      ).toBe(true);
-      for (const { host } of external.addresses) {
-        if (host === "host.docker.internal")
-          expect(caller.extra_hosts, from).toEqual([`${host}:host-gateway`]);
-        if (/^[\w-]+$/.test(host) && joined.length > 0 && !isJoinReported)
-          expect(
-            networks.some((key) => joined.includes(key)),
-            `${from} to ${host}`,
-          ).toBe(true);
-      }
-    }
-  });
-});
+    });
+  },
+);

@@ -27,7 +27,7 @@ test("each wrong notice is a type error", () => {
   writeFileSync(join(folder, "notices.mts"), [...right, ...wrong].join("\n"));
 
   const options =
-    "--strict --noEmit --allowImportingTsExtensions --module nodenext --target es2023";
+    "--strict --noEmit --allowImportingTsExtensions --module nodenext --target es2025";
   const { stdout } = spawnSync(
     process.execPath,
     [resolve("node_modules/typescript/bin/tsc"), ...options.split(" "), "notices.mts"],

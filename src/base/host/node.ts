@@ -138,7 +138,7 @@ function createStream(descriptor: number): (text: string) => void {
   let isClosed = false;
   return (text) => {
     const bytes = Buffer.from(text, "utf8");
-    for (let written = 0; written < bytes.length && !isClosed; ) {
+    for (let written = 0; written < bytes.length && !isClosed;) {
       try {
         written += fs.writeSync(descriptor, bytes, written);
       } catch (error) {

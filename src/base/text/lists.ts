@@ -1,16 +1,4 @@
-/** Helpers to group, sort and deduplicate lists, and to format them for messages. */
-
-/** Groups items. The groups are in the order of their first items. Node 20 has no `Map.groupBy`. */
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
+/** Helpers to sort and deduplicate lists, and to format them for messages. */
 
 /** Compares by UTF-16 code unit, so that the order does not depend on the locale. */
 export function compareText(a: string, b: string): number {
@@ -19,7 +7,7 @@ export function compareText(a: string, b: string): number {
 
 /** The first item with the most frequent key. Of equally frequent keys, the last in the alphabet counts. */
 export function mostCommon<T>(items: readonly T[], keyOf: (item: T) => string): T | undefined {
-  const groups = [...groupBy(items, keyOf)].sort(
+  const groups = [...Map.groupBy(items, keyOf)].sort(
     ([one, a], [other, b]) => b.length - a.length || compareText(other, one),
   );
   return groups[0]?.[1][0];

@@ -1,7 +1,6 @@
 /** Keeps the data folders of Compose, and the ports of one machine, out of Git. */
 import { withoutMonitor } from "../../base/host/git-command.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
 import { dataSettingsOf, within } from "../../compiler/model/target-settings.ts";
 import { backedPlacesOf } from "../../compiler/model/volume-options.ts";
@@ -47,7 +46,7 @@ export function ignoreDataFolders(
   const homeOf = (folder: string): string | undefined =>
     [output, host.cwd, topOf(host, output, undefined)].find((home) => isInside(host, folder, home));
 
-  for (const [home, own] of groupBy(folders, homeOf)) {
+  for (const [home, own] of Map.groupBy(folders, homeOf)) {
     if (home === undefined) continue;
     const paths = own.map((folder) => `${relative(home, folder).replaceAll("\\", "/")}/`);
     addPaths(host, relative(host.cwd, join(home, ".gitignore")), [...new Set(paths)], dataFolders);

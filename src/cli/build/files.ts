@@ -1,7 +1,7 @@
 /** Writes the files of a build, or shows how they differ from those in the folder. */
 import { masked } from "../../base/diagnostics/secrets/hide.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
-import { counted, groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { counted, uniqueBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { unifiedDifference } from "../../base/text/unified-diff.ts";
 import { editedReason, readStamp } from "../../compiler/emit/stamp.ts";
@@ -109,7 +109,7 @@ const listLimit = 6;
 
 /** A line for each file, or a count where many have the same outcome. A kept file always has its line and reason. */
 function summaryOf({ paths }: Host, folder: string, states: readonly FileState[]): string {
-  const lines = [...groupBy(states, ({ state }) => verbs[state])].flatMap(([verb, all]) =>
+  const lines = [...Map.groupBy(states, ({ state }) => verbs[state])].flatMap(([verb, all]) =>
     all.length > listLimit && verb !== verbs.kept
       ? `${verb} ${all.length} files in ${folder}\n`
       : all.map(

@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
 import type { Host } from "../../base/host/host.ts";
-import { groupBy, listed } from "../../base/text/lists.ts";
+import { listed } from "../../base/text/lists.ts";
 import { warnIfAssumedNew } from "../../review/guard/compare.ts";
 import { isFromNewerRelease } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
@@ -59,7 +59,7 @@ function findingsOf(folders: readonly FolderPlan[]): readonly Diagnostic[] {
     diagnostics.map((finding) => ({ folder, finding })),
   );
   if (folders.length === 1) return all.map(({ finding }) => finding);
-  const alike = groupBy(all, ({ finding: { primary, message, help } }) =>
+  const alike = Map.groupBy(all, ({ finding: { primary, message, help } }) =>
     [primary.source.name, primary.start, message, help].join("\n"),
   );
   return [...alike.values()].map((group) => ({

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { Host } from "../../base/host/host.ts";
-import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { counted, listed } from "../../base/text/lists.ts";
 import { patchForGit } from "../../base/text/unified-diff.ts";
 import type { FixedYaml, Restart } from "../../review/fix/fix.ts";
 import type { LeftImage } from "../../review/fix/left-images.ts";
@@ -31,7 +31,7 @@ export function renderFixReport(
         ] as const,
     ),
   ];
-  const byFile = groupBy(entries, ([{ primary }]) => primary.source.name);
+  const byFile = Map.groupBy(entries, ([{ primary }]) => primary.source.name);
 
   const lines = [
     ...[...byFile].flatMap(([name, own]) => [`${name}:`, ...own.map(([, line]) => line)]),
@@ -44,7 +44,7 @@ export function renderFixReport(
           `${counted(leftImages.length, "withdrawn image was", "withdrawn images were")} not replaced:`,
         ]
       : []),
-    ...[...groupBy(leftImages, ({ chart }) => chart)].flatMap(([chart, images]) =>
+    ...[...Map.groupBy(leftImages, ({ chart }) => chart)].flatMap(([chart, images]) =>
       chart && images.length > 2 ? describeChart(chart, images) : images.map(describeLeftImage),
     ),
   ];

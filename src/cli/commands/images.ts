@@ -1,7 +1,7 @@
 /** `milvusc images`: lists the container images of clusters. */
 
 import { hasErrors, isError } from "../../base/diagnostics/diagnostic.ts";
-import { compareText, groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
+import { compareText, listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Yaml } from "../../compiler/emit/artifact.ts";
 import { imagesOf } from "../../compiler/emit/emitted.ts";
 import type { Target } from "../../compiler/emit/target.ts";
@@ -184,10 +184,10 @@ function skopeoList(images: readonly string[]): Yaml {
       /^([^:@]+)(?::([^@]+))?(?:@(.+))?$/.exec(name) ?? [];
     return { registry, repository, release };
   });
-  const byRegistry = groupBy(parts, ({ registry }) => registry);
+  const byRegistry = Map.groupBy(parts, ({ registry }) => registry);
   return new Map(
     [...byRegistry].map(([registry, all]) => {
-      const byName = groupBy(all, ({ repository }) => repository);
+      const byName = Map.groupBy(all, ({ repository }) => repository);
       const tags = [...byName].map(
         ([name, some]) => [name, some.map((one) => one.release)] as const,
       );

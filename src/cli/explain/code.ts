@@ -1,6 +1,5 @@
 import { environments } from "../../../grammar/vocabulary.ts";
 import { removedCodes, renamedCodes } from "../../base/diagnostics/migrations/former-codes.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { markedDifference } from "../../base/text/unified-diff.ts";
 import { signatures } from "../../compiler/catalog/signatures.ts";
 import { type RefusalKind, refusalKinds } from "../../operate/apply/codes/index.ts";
@@ -30,7 +29,7 @@ export function codeLists(): string[] {
       "Diagnostic codes, doctor",
       table(onlyOfDoctor.map(({ code, severity, summary }) => [code, String(severity), summary])),
     ),
-    ...[...groupBy(refusalKinds, ({ group }) => group)].map(([group, kinds]) =>
+    ...[...Map.groupBy(refusalKinds, ({ group }) => group)].map(([group, kinds]) =>
       block(
         `Reasons why apply and destroy refuse to run, ${group}`,
         table(kinds.map(({ code, summary }) => [code, summary])),

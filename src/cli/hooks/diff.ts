@@ -2,7 +2,6 @@
 import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { hasStagedChanges, isMerging, mergeBaseOf, shortNameOf } from "../../base/host/git.ts";
 import type { Host } from "../../base/host/host.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { nameRank, withAccess } from "../../review/changes/headings.ts";
@@ -41,7 +40,7 @@ export function briefReport(
   const notable = differences
     .filter(({ changes }) => changes.some(isNotable))
     .sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
-  const lines = [...groupBy(notable, describeWorst)].map(([worst, group]) => {
+  const lines = [...Map.groupBy(notable, describeWorst)].map(([worst, group]) => {
     const names = new Set(group.map(({ cluster }) => cluster));
     return `${[...names].join(", ")}: ${worst}`;
   });

@@ -22,7 +22,6 @@ import type { Diagnostic, Edit } from "../../base/diagnostics/diagnostic.ts";
 import { withoutRepeats } from "../../base/diagnostics/diagnostic.ts";
 import { forEditor, safeTitle } from "../../base/diagnostics/secrets/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
 import { actionsAt, formatting } from "../../editor/edits.ts";
 import { hover } from "../../editor/hover.ts";
@@ -264,7 +263,7 @@ class Server {
 
   /** Shows the mistakes of project files and own values in these files, and clears those that are corrected. */
   async #publishInYaml(mistakes: readonly Diagnostic[]): Promise<void> {
-    const byUri = groupBy(mistakes, ({ primary }) => this.#files.uriOf(primary.source));
+    const byUri = Map.groupBy(mistakes, ({ primary }) => this.#files.uriOf(primary.source));
     const uris = new Set([...this.#faultyYaml, ...byUri.keys()]);
     this.#faultyYaml = [...byUri.keys()];
     for (const uri of uris) {

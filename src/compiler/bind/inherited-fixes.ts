@@ -9,7 +9,7 @@ import {
   type Fix,
   isError,
 } from "../../base/diagnostics/diagnostic.ts";
-import { groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import { type Span, spanInFile, textOfSpan } from "../../base/text/source.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -104,7 +104,7 @@ class Family {
   ) {
     this.#isIncomplete = isIncomplete;
     this.#checked = new Set(clusters.map(({ lineage }) => lineage.declaration));
-    this.#findings = groupBy(diagnostics, ({ cluster }) => cluster);
+    this.#findings = Map.groupBy(diagnostics, ({ cluster }) => cluster);
 
     // A child whose mode is misspelt looks like a template.
     const isUser = ({ mode, lineage }: BoundCluster) =>
@@ -163,7 +163,7 @@ function listEdited({ edits }: Fix): readonly ast.Cluster[] {
 
 /** Equal findings of several children are shown once, so the fixes of that one must serve all these children. */
 function joinEqualFindings(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const groups = groupBy(diagnostics, ({ code, message, primary }) =>
+  const groups = Map.groupBy(diagnostics, ({ code, message, primary }) =>
     [code, message, keyOfSpan(primary)].join("\n"),
   );
 

@@ -179,7 +179,7 @@ function mergeParents(
 ): Merged | undefined {
   const line: ast.Cluster[] = [];
   let known: Merged | undefined = { body: noBody, inherited: noBody, mode: undefined };
-  for (let one: ast.Cluster | undefined = cluster; one !== undefined; ) {
+  for (let one: ast.Cluster | undefined = cluster; one !== undefined;) {
     if (merged.has(one)) {
       known = merged.get(one);
       const start = line.indexOf(one);

@@ -1,5 +1,4 @@
 /** Finds the templates that no rule has seen: their mode may have been forgotten. */
-import { groupBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../model/origins.ts";
 import { documentOf } from "../syntax/parse.ts";
@@ -13,7 +12,7 @@ export function findUnusedTemplates(
   const parents = new Set(
     documents.flatMap(({ clusters }) => clusters.map(({ parent }) => parent?.text)),
   );
-  const checked = groupBy(clusters, ({ origins }) => origins.placeOf([]).source.name);
+  const checked = Map.groupBy(clusters, ({ origins }) => origins.placeOf([]).source.name);
 
   return documents.flatMap((document) => {
     const names = document.clusters.flatMap(({ name }) => name?.text ?? []);

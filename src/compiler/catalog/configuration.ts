@@ -1,6 +1,5 @@
 /** The keys of milvus.yaml in each Milvus line: their types, their defaults, and which ones milvusc sets itself. */
 
-import { groupBy } from "../../base/text/lists.ts";
 import { oncePerText } from "../../base/text/once.ts";
 import type { Variable } from "../model/schema.ts";
 import type { ClusterContext } from "./catalog.ts";
@@ -79,7 +78,7 @@ function rowsStartingWith(letters: string): ReadonlyMap<string, readonly string[
   const known = rowsByStart.get(letters);
   if (known !== undefined) return known;
   const rows = configurationTable.match(new RegExp(`^${letters}.*`, "gim")) ?? [];
-  const byName = groupBy(rows, (row) => normalizeKey(row.slice(0, row.indexOf("\t"))));
+  const byName = Map.groupBy(rows, (row) => normalizeKey(row.slice(0, row.indexOf("\t"))));
   rowsByStart.set(letters, byName);
   return byName;
 }

@@ -2,7 +2,7 @@
  * Simplifies a graph for DOT and Mermaid diagrams. Groups each product's processes in a box, shows ports only once, and
  * merges the arrows that a whole box has in common.
  */
-import { compareText, groupBy } from "../../base/text/lists.ts";
+import { compareText } from "../../base/text/lists.ts";
 import { hostPortText } from "../model/queries.ts";
 import { edgesOf, type Graph, shownAddress, type Vertex } from "./graph.ts";
 
@@ -77,14 +77,14 @@ export function drawingOf(graph: Graph): Drawing {
 }
 
 function partsOf({ vertices }: Graph): (Box | Vertex)[] {
-  return [...groupBy(vertices, ({ group }) => group)].map(([name, list]) =>
+  return [...Map.groupBy(vertices, ({ group }) => group)].map(([name, list]) =>
     list.length === 1 ? (list[0] as Vertex) : { name: `[${name}]`, title: name, vertices: list },
   );
 }
 
 /** Finds the vertices whose incoming edges all use the same ports. These ports label the vertex, not each arrow. */
 function sharedPorts(edges: readonly { to: string; ports: number[] }[]): Map<string, number[]> {
-  const byTarget = [...groupBy(edges, ({ to }) => to)];
+  const byTarget = [...Map.groupBy(edges, ({ to }) => to)];
   return new Map(
     byTarget.flatMap(([to, all]) => {
       const lists = new Map(all.map(({ ports }) => [ports.join(), ports]));
@@ -128,7 +128,7 @@ function mergeEnd(
   if (members.length < 2) return [...arrows];
   const inside = new Set([name, ...members]);
   const crossing = arrows.filter((arrow) => inside.has(arrow[end]) && !inside.has(arrow[other]));
-  const byOther = groupBy(crossing, (arrow) => `${arrow[other]} ${arrow.label}`);
+  const byOther = Map.groupBy(crossing, (arrow) => `${arrow[other]} ${arrow.label}`);
   const whole = [...byOther.values()].filter((list) => list.length === members.length);
   const gone = new Set(whole.flat());
   const added = whole.map(([first]) => ({ ...(first as Arrow), [end]: name }));

@@ -1,6 +1,6 @@
 /** The graph of a deployment: start order, connections, and published ports. */
 
-import { compareText, groupBy } from "../../base/text/lists.ts";
+import { compareText } from "../../base/text/lists.ts";
 import { isBalanced, listAfter, portsOf, publishedEndpoint } from "../model/queries.ts";
 import {
   type DeployedNetwork,
@@ -136,7 +136,7 @@ export function shownAddress({ target }: Graph, { address }: Entrance): string |
 
 /** One edge for each pair of vertices, with all its ports. */
 export function edgesOf({ connections }: Graph): { from: string; to: string; ports: number[] }[] {
-  return [...groupBy(connections, ({ from, to }) => `${from} ${to}`).values()].map((all) => {
+  return [...Map.groupBy(connections, ({ from, to }) => `${from} ${to}`).values()].map((all) => {
     const { from, to } = all[0] as Connection;
     return { from, to, ports: [...new Set(all.map(({ port }) => port))] };
   });
@@ -150,7 +150,7 @@ function unneededPairs(
   const needed = new Set(
     deployment.connections.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]),
   );
-  const sources = groupBy(
+  const sources = Map.groupBy(
     rows.filter(({ origin }) => origin.kind === "unfiltered"),
     ({ to }) => (to.kind === "own" ? (componentOf?.get(to.name) ?? to.name) : ""),
   );

@@ -1,6 +1,6 @@
 /** Prints the graph as text: start order, connections, published ports, networks. */
 
-import { compareText, groupBy } from "../../base/text/lists.ts";
+import { compareText } from "../../base/text/lists.ts";
 import { hostPortText } from "../model/queries.ts";
 import { endText, isStranger, type Protection, portsText, type Reach } from "../model/reach.ts";
 import { sizeLine } from "../model/size.ts";
@@ -105,19 +105,21 @@ const protectionTexts: Readonly<Record<Protection, string>> = {
 };
 
 function protectionLines({ openPorts }: NonNullable<Graph["target"]>): string[] {
-  return [...groupBy(openPorts, ({ protection }) => protection)].map(([protection, listeners]) => {
-    const ports = listeners.map(({ name, port }) =>
-      port === undefined ? `the internal ports of ${name}` : `${name}:${port}`,
-    );
-    return `${protectionTexts[protection]}: ${[...new Set(ports)].join(", ")}`;
-  });
+  return [...Map.groupBy(openPorts, ({ protection }) => protection)].map(
+    ([protection, listeners]) => {
+      const ports = listeners.map(({ name, port }) =>
+        port === undefined ? `the internal ports of ${name}` : `${name}:${port}`,
+      );
+      return `${protectionTexts[protection]}: ${[...new Set(ports)].join(", ")}`;
+    },
+  );
 }
 
 /** `a, b -> c, port 80 (why)`. Rows that differ in only one end share a line. */
 function reachLines(rows: readonly Reach[]): string[] {
   const detailOf = (row: Reach) =>
     `${row.through ? ` through ${row.through}` : ""}, ${portsText(row)} (${row.origin.why})`;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     rows,
     (row) => endText(row.from.kind === "own" ? row.to : row.from) + detailOf(row),
   );
@@ -132,7 +134,7 @@ function reachLines(rows: readonly Reach[]): string[] {
 /** Lists the connections that the target allows but the cluster does not need. */
 function targetSection({ name, opensBeyond }: NonNullable<Graph["target"]>): string {
   const title = `Also allowed by ${name}, but not needed`;
-  const lines = [...groupBy(opensBeyond, ([first]) => first)].map(([first, pairs]) => {
+  const lines = [...Map.groupBy(opensBeyond, ([first]) => first)].map(([first, pairs]) => {
     const others = pairs.map(([, second]) => second).sort(compareText);
     return `${first} – ${others.join(", ")}`;
   });

@@ -2,7 +2,6 @@
  * Who reaches which port on one target, and what protects it. Network policies, the rules about open and blocked ports,
  * the lines `Access:` and `Connect:`, and `graph` all read this table.
  */
-import { groupBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { IrPath, Resolved } from "./origins.ts";
@@ -176,7 +175,7 @@ const sharedNames = once(
 );
 
 const entrancesByName = once((table: ReachTable) =>
-  groupBy(
+  Map.groupBy(
     table.rows.filter(
       ({ allowed, from, origin }) =>
         allowed && origin.kind !== "console" && isStranger(from, table),

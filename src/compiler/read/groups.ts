@@ -1,6 +1,5 @@
 /** Finds the resource groups in a view. */
 
-import { groupBy } from "../../base/text/lists.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
 import {
   groupKeys,
@@ -37,7 +36,7 @@ export function byResourceGroup(workload: Workload): readonly Workload[] {
     variables?.get(groupVariable)?.value.text;
   if (!isGroupRole(workload.component) || !groups.some(label)) return [workload];
   const { groups: own, ...shared } = fieldsOf(definition);
-  return [...groupBy(groups, label).values()].map((same) => ({
+  return [...Map.groupBy(groups, label).values()].map((same) => ({
     ...workload,
     at: same[0]?.at ?? workload.at,
     groups: same,

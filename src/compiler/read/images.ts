@@ -1,5 +1,4 @@
 /** Which images a deployment pulls, be they written or defaults of the chart or the operator. All commands ask here. */
-import { groupBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
 import { listFittingCharts } from "../catalog/charts/assumed.ts";
@@ -82,7 +81,7 @@ function listContainers({ root }: View, workloads: readonly Workload[]): readonl
     return { ...plainWorkload, ...task, name, component: name, node, at: node.at };
   });
 
-  return [...groupBy([...workloads, ...cronJobs], ({ node }) => node)].flatMap(
+  return [...Map.groupBy([...workloads, ...cronJobs], ({ node }) => node)].flatMap(
     ([object, inPod]) => {
       const owner = get(object, "spec", "jobTemplate") ?? object;
       const pod = get(owner, "spec", "template", "spec") ?? get(owner, "spec");

@@ -1,7 +1,6 @@
 /** Takes a tree apart into its single values, also those of a file that is written inside a string. */
 import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { lineStarts, placeAt } from "../../base/text/lines.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { entriesAt, get, textAt, type YamlNode } from "./node.ts";
@@ -116,7 +115,7 @@ export function changedLeaves<T extends Leaf>(
   before: readonly T[],
   after: readonly T[],
 ): readonly ChangedLeaf<T>[] {
-  const [old, now] = [groupBy(before, ({ id }) => id), groupBy(after, ({ id }) => id)];
+  const [old, now] = [Map.groupBy(before, ({ id }) => id), Map.groupBy(after, ({ id }) => id)];
   return [...new Set([...now.keys(), ...old.keys()])].flatMap((id) => {
     const [earlier, later] = [old.get(id) ?? [], now.get(id) ?? []];
     const isKept = (one: T, index: number) => one.value === later[index]?.value;

@@ -2,7 +2,6 @@
  * The structure of a text that is no YAML: a template, Terraform, or a file of settings. Nothing is evaluated. Keys,
  * indentation and brackets only tell under which key each piece of text stands.
  */
-import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { blank, blankCodeComments } from "./code-comments.ts";
 import { listNode, mapNode, type YamlNode } from "./node.ts";
@@ -86,7 +85,7 @@ class Scanner {
   scan(from: number, to: number): Draft {
     const root: Draft = { key: "", at: spanOf(this.#source, from, to), children: [] };
     this.#levels.push({ draft: root, indent: -1 });
-    for (let start = from; start < to; ) {
+    for (let start = from; start < to;) {
       const end = Math.min(this.#endOfLine(start), to);
       const line = this.#masked.slice(start, end).trimEnd();
       this.#line(line, start);
@@ -136,7 +135,7 @@ class Scanner {
     const isClosed = ({ bracket, indent: own }: Level) =>
       bracket ? own > depth && this.#comment !== undefined : own >= depth;
     while (isClosed(this.#top)) this.#levels.pop();
-    for (let column = indent; column < line.length; ) {
+    for (let column = indent; column < line.length;) {
       column = this.#token(line, start, column);
       while (/\s/.test(line[column] ?? "")) column += 1;
     }
@@ -237,7 +236,7 @@ function nodeOfDraft({ at, text, children, isList }: Draft): YamlNode {
     return nodes.length === 1 && !isList ? (nodes[0] as YamlNode) : listNode(nodes, at);
   };
   if (children.every(({ key }) => key === "")) return nodesOf(children);
-  const groups = [...groupBy(children, ({ key }) => key)];
+  const groups = [...Map.groupBy(children, ({ key }) => key)];
   return mapNode(
     groups.map(([key, drafts]) => [key, { ...nodesOf(drafts), keyAt: drafts[0]?.at }] as const),
     at,

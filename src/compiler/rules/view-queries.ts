@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
-import { groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import { storeVariables } from "../catalog/charts/long-defaults.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
@@ -98,7 +98,7 @@ export function hostPorts(context: LintContext): (Published & { rival?: Publishe
         .filter((port) => port.via === "host" && Number(currentText(port.published)) > 0)
         .map((port) => ({ workload, port })),
   );
-  const groups = groupBy(published, ({ port }) => currentText(port.published));
+  const groups = Map.groupBy(published, ({ port }) => currentText(port.published));
   return [...groups.values()].flatMap((group) => {
     const entries = group
       .map((entry, index) => ({

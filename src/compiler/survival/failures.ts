@@ -2,7 +2,7 @@
  * The model of failures: what clients notice if one process, host or zone is lost, in the worst placement that the
  * emitted files allow. README.md has the reasons and the sources.
  */
-import { groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import { smallestShare } from "../catalog/sizing/copies.ts";
 import type { Survival } from "../model/schema.ts";
 import { fullestDomain, spareMembers } from "./members.ts";
@@ -143,7 +143,7 @@ function failuresOfNeed(
  * separately, and without regard to hosts, so the copies that lack a streaming node may be the best ones.
  */
 function failuresOfCopies(topology: Topology, casualties: Casualties): Failure[] {
-  const teams = [...groupBy(topology.pools, ({ leaders }) => leaders.join()).values()].map(
+  const teams = [...Map.groupBy(topology.pools, ({ leaders }) => leaders.join()).values()].map(
     (pools) => {
       const copies = pools
         .flatMap((pool) => copiesAfter(pool, topology, casualties))

@@ -14,12 +14,6 @@ import { asProgram } from "./secrets.ts";
 import { findWrapped } from "./wrapped.ts";
 
 /**
- * Chevrotain's step that makes the parser an object with fast properties. It comes before the grammar is recorded,
- * which adds and deletes 90 properties. Running the step afterwards saves 4 % of a whole `check`.
- */
-let makeFast: (() => unknown) | undefined;
-
-/**
  * A parser with smaller tree nodes. Chevrotain's `children` objects have no prototype, so V8 stores them as hash
  * tables. In a long file, those tables take most of the parsing time and memory.
  */
@@ -30,18 +24,10 @@ class LeanParser extends MvsParser {
   cstInvocationStateUpdate(name: string): void {
     this.CST_STACK.push({ name, children: {} });
   }
-
-  /** Chevrotain runs each step of its setup through this method. If it renames one, only the start gets slower. */
-  TRACE_INIT(name: string, step: () => unknown): unknown {
-    if (name !== "toFastProps") return step();
-    makeFast = step;
-    return undefined;
-  }
 }
 
 // One parser for all files: each call sets `input` first.
 const parser = new LeanParser();
-makeFast?.();
 
 export interface Syntax {
   readonly tokens: Tokens;

@@ -4,7 +4,7 @@
  */
 
 import { rangeOf } from "../../base/text/lines.ts";
-import { groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import { usedUpHelp } from "../../review/changes/allow.ts";
 import { copyableCodes, type Difference } from "../../review/changes/difference.ts";
@@ -89,7 +89,7 @@ export function isRelocation(change: Change): boolean {
 
 /** Returns one refusal for all these risks to data. One edit of `data` is one risk for each store. */
 export function refuseRisks(risks: readonly Change[]): Refusal {
-  const causes = [...groupBy(risks, ({ code }) => code).values()].map((alike) => {
+  const causes = [...Map.groupBy(risks, ({ code }) => code).values()].map((alike) => {
     const others = alike.slice(1).map(({ store, object }) => store ?? object);
     const likewise =
       others.length > 0 ? ` (this also applies to ${listed([...new Set(others)])})` : "";

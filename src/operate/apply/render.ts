@@ -3,7 +3,6 @@
 import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { type PrettyStyle, paint } from "../../base/diagnostics/render/style.ts";
 import { oneLine } from "../../base/text/lines.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { prettyDifference } from "../../review/changes/render.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import type { Destruction, Refusal } from "./installer.ts";
@@ -71,7 +70,7 @@ export function renderSections(sections: readonly Section[], style: PrettyStyle)
  * no longer fit after the first step. JSON has them all in full.
  */
 export function renderRefusals(refusals: readonly Refusal[], style: PrettyStyle): string {
-  const causes = groupBy(refusals, ({ code, remedy }) => [code, ...remedy].join("\n"));
+  const causes = Map.groupBy(refusals, ({ code, remedy }) => [code, ...remedy].join("\n"));
   const [alike = [], ...further] = causes.values();
   if (alike[0] === undefined) return "";
 

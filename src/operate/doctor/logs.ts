@@ -1,6 +1,5 @@
 /** Reduces a log of any length to its warnings and errors, line by line. */
 
-import { groupBy } from "../../base/text/lists.ts";
 import { harmlessTexts, signatures } from "../../compiler/catalog/signatures.ts";
 import { leadsToDataCheck } from "../../compiler/model/start-script.ts";
 import { dataCheckPrefix, verdictKindOf } from "./evidence/data-check.ts";
@@ -28,7 +27,7 @@ export function linesFor(container: Container): number {
 }
 
 function anyOf(texts: readonly string[]): RegExp {
-  return new RegExp(texts.map((one) => one.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|"), "i");
+  return new RegExp(texts.map((one) => RegExp.escape(one)).join("|"), "i");
 }
 
 const ofServers = anyOf(signatures.map(({ text }) => text));
@@ -162,7 +161,7 @@ function keepLatest(groups: Map<string, LogEntry>): void {
     if (text.startsWith(dataCheckPrefix)) return verdictKindOf(text) ? "verdict" : "check";
     return count >= 10 && level !== "fatal" && isFailure(entry) ? `repeated ${level}` : level;
   };
-  for (const [kind, entries] of groupBy(groups, kindOf)) {
+  for (const [kind, entries] of Map.groupBy(groups, kindOf)) {
     const count = Object.hasOwn(kept, kind) ? kept[kind as keyof typeof kept] : kept.signature;
     for (const [key] of entries.slice(0, -count)) groups.delete(key);
   }

@@ -242,7 +242,7 @@ function createHider(
   const patterns = [...bySpelling.keys()]
     .sort((one, other) => other.length - one.length)
     .map((one) => {
-      const pattern = one.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+      const pattern = RegExp.escape(one);
       return one.length < 10 ? `(?<![A-Za-z0-9])${pattern}(?![A-Za-z0-9])` : pattern;
     });
   const known = new RegExp(patterns.join("|"), "g");

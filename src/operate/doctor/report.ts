@@ -4,7 +4,7 @@ import { printable } from "../../base/diagnostics/render/cells.ts";
 import { renderJson } from "../../base/diagnostics/render/json.ts";
 import { renderDiagnostic } from "../../base/diagnostics/render/pretty.ts";
 import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/render/style.ts";
-import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { counted, listed } from "../../base/text/lists.ts";
 import { formatAmount } from "../../compiler/model/quantity.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { describeFill } from "./evidence/room.ts";
@@ -32,7 +32,7 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle, caveat?: 
     const room = describeRoom(name, diagnosis);
     return `  ${paint(style, tones[condition], condition.padEnd(8))}  ${plain(name)}${more}${room}\n`;
   });
-  const gaps = [...groupBy(notLookedAt, ({ why }) => why)].map(
+  const gaps = [...Map.groupBy(notLookedAt, ({ why }) => why)].map(
     ([why, all]) =>
       `  ${plain(
         describeGaps(

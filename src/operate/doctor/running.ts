@@ -3,7 +3,6 @@
  * field replaced in which a container differs. So both views have the same spelling wherever they mean the same.
  */
 
-import { groupBy } from "../../base/text/lists.ts";
 import { type Environment, interpolate } from "../../compiler/project/variables.ts";
 import { isCheckMount } from "../../compiler/read/cluster/data-check.ts";
 import { fieldsOf, isSame, without } from "../../compiler/read/fields.ts";
@@ -41,7 +40,7 @@ export function runningView(
     networks: { ...fieldsOf(root.networks) },
   };
   const written = [...(file?.workloads ?? []), ...(file?.neighbours ?? [])];
-  const byService = groupBy(seen.containers ?? [], ({ service }) => service);
+  const byService = Map.groupBy(seen.containers ?? [], ({ service }) => service);
   // Tasks and the application are taken to be as the file says: only the cluster is compared.
   const isAssumed = (one: Workload): boolean =>
     one.isTask === true ||

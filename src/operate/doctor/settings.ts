@@ -1,6 +1,5 @@
 /** The settings with which each container of Milvus runs. */
 
-import { groupBy } from "../../base/text/lists.ts";
 import { normalizeKey } from "../../compiler/catalog/configuration.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
@@ -64,7 +63,7 @@ export function divergenceOf(
     const valueIn = (container: Container): string | undefined =>
       settingIn(container, view, key) ?? (isComplete ? otherwise : undefined);
     const known = roles.filter((role) => users.test(identityOf(role).component) && valueIn(role));
-    const [most, other] = [...groupBy(known, valueIn)]
+    const [most, other] = [...Map.groupBy(known, valueIn)]
       .map(([value = "", all]) => ({ value, all, identities: all.map(identityOf) }))
       .sort((one, another) => weightOf(another.all) - weightOf(one.all));
     if (most === undefined || other === undefined) continue;

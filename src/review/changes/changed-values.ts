@@ -1,6 +1,5 @@
 /** Reads the old and the new value of what changes in a component, such as `memory 8Gi -> 16Gi`. */
 
-import { groupBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
@@ -173,7 +172,7 @@ function isReadable(text: string): boolean {
 
 /** Returns the other changed fields. In Helm values and the operator's resource, each is named as the user wrote it. */
 function compareFields([old, now]: Pair<Workload>, views: Pair<View>): readonly ChangedValue[] {
-  const byLabel = groupBy(compareValues(old.definition, now.definition), ({ path }) =>
+  const byLabel = Map.groupBy(compareValues(old.definition, now.definition), ({ path }) =>
     labelOfPath(path),
   );
   const values = [...byLabel].flatMap(([label, changes]): readonly ChangedValue[] => {
@@ -197,7 +196,7 @@ function compareFields([old, now]: Pair<Workload>, views: Pair<View>): readonly 
   });
 
   // An installer can use one key in several fields of a pod.
-  return [...groupBy(values, ({ text }) => text).values()].flatMap(([first, ...repeats]) =>
+  return [...Map.groupBy(values, ({ text }) => text).values()].flatMap(([first, ...repeats]) =>
     first ? { ...first, labels: [first, ...repeats].flatMap(({ labels }) => labels) } : [],
   );
 }

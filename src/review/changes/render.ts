@@ -6,7 +6,7 @@
 import { type Notice, noticeKey, renderNotice } from "../../base/diagnostics/notice.ts";
 import { type PrettyStyle, paint, type Tone, wrap } from "../../base/diagnostics/render/style.ts";
 import { oneLine, rangeOf } from "../../base/text/lines.ts";
-import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { counted, listed } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
 import { unexplainedCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
@@ -302,7 +302,7 @@ export function sectionsOf({ changes }: Difference): readonly Section[] {
 
 /** Objects with the same message share a line. A reason that several outages share is given once, after the last. */
 function linesOf(changes: readonly Change[]): readonly ChangeLine[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     changes,
     (change) => `${change.code} ${predicateOf(change)} ${change.help} ${change.allowed}`,
   );

@@ -7,7 +7,7 @@
  */
 import { createReport, diagnosticOf } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
-import { groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import { isFormat1 } from "../../compiler/emit/stamp.ts";
 import { allowancePath, type Resolved } from "../../compiler/model/origins.ts";
@@ -127,7 +127,7 @@ function warningsFor(
       ]),
     });
   const manual = changes.filter(({ needsManualStep }) => needsManualStep);
-  for (const own of groupBy(manual, ({ code }) => code).values())
+  for (const own of Map.groupBy(manual, ({ code }) => code).values())
     report("manual-step", "needed", {
       at: spanOfChange(own[0] as Change, program),
       params: { what: summarize(own) },

@@ -3,7 +3,7 @@
  * and no full stop, so that a diagnostic or a refusal can include it.
  */
 
-import { groupBy, listed } from "../../base/text/lists.ts";
+import { listed } from "../../base/text/lists.ts";
 import type { FoundChange } from "./kind.ts";
 
 type Described = Pick<FoundChange, "object" | "message">;
@@ -44,7 +44,7 @@ export function asSentence(message: string): string {
 function quoteObjects(objects: readonly string[], most = Infinity): string {
   const all = [...new Set(objects.flatMap((object) => object.split(", ")))];
   const shown = all.length > most ? all.slice(0, most - 1) : all;
-  const byKind = groupBy(shown, (name) => /^([A-Z][A-Za-z]+) \S+$/.exec(name)?.[1]);
+  const byKind = Map.groupBy(shown, (name) => /^([A-Z][A-Za-z]+) \S+$/.exec(name)?.[1]);
 
   const names = [...byKind].flatMap(([kind, own]) =>
     own.map((name, index) => {

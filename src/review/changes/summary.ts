@@ -1,6 +1,5 @@
 /** Shortens a list of changes for people. JSON has each change all the same. */
 
-import { groupBy } from "../../base/text/lists.ts";
 import type { Change } from "./kind.ts";
 import { joinAlike, predicateOf } from "./sentences.ts";
 
@@ -25,7 +24,7 @@ export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
 /** Summarizes changes on one line, with a semicolon between their sentences. */
 export function summarize(changes: readonly Change[]): string {
   const partsOf = (some: readonly Change[]): string[] =>
-    [...groupBy(some, predicateOf).values()].map((group) => joinAlike(group, mostParts));
+    [...Map.groupBy(some, predicateOf).values()].map((group) => joinAlike(group, mostParts));
 
   // A smaller amount must not vanish in "and 9 more".
   const reduced = changes.flatMap(({ code, object }) =>

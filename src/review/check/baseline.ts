@@ -1,6 +1,5 @@
 /** Tells which findings an earlier version of the files had too. Positions do not count, because lines move. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 
 /** Whether text may have moved from a file of the earlier version into one of the present version. */
@@ -21,7 +20,7 @@ export function oldFindings(
     (earlier, present) => mayMove(earlier.source, present.source),
   ];
 
-  const candidates = groupBy(baseline, identityOf);
+  const candidates = Map.groupBy(baseline, identityOf);
   const [old, paired] = [new Set<Diagnostic>(), new Set<Diagnostic>()];
   for (const matches of closestFirst)
     for (const finding of findings.filter((finding) => !old.has(finding))) {

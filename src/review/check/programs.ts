@@ -2,7 +2,6 @@
 
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { bindCodes } from "../../compiler/bind/diagnostics.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { chooseTargets } from "../../compiler/model/target-choice.ts";
@@ -21,7 +20,7 @@ export async function checkOutFolders(
 
   const { findFolderProblems } = await import("../guard/out/folders.ts");
   // Two programs may be variants, of which only one is built.
-  return [...groupBy(program, ({ origins }) => origins.placeOf([]).source.name).values()]
+  return [...Map.groupBy(program, ({ origins }) => origins.placeOf([]).source.name).values()]
     .flatMap((ofFile) => findFolderProblems({ host, sources, program: ofFile }))
     .map(({ at, text }) => {
       const [problem = "", help] = text.split("\n");

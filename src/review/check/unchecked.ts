@@ -2,7 +2,6 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { folderOf } from "../../compiler/read/find/units.ts";
 import type { LintResult } from "../lint/lint.ts";
@@ -15,7 +14,7 @@ export function withSharedNotes(results: readonly LintResult[], host: Host): rea
     isTemplate(result) || result.isOtherChart
       ? chartAbove(result.sources[0].name, host)
       : undefined;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     results.map(withSizeWarning),
     (result) => chartOf(result) ?? (isTemplate(result) ? folderOf(result.sources[0]) : result),
   );

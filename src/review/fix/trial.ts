@@ -1,7 +1,6 @@
 /** Tries fixes in memory on each deployment that reads an edited file. */
 import type { Edit } from "../../base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../base/diagnostics/fix.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { LoadPlatform, Platform } from "../changes/platform.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
@@ -127,7 +126,7 @@ function hasOverlap(edits: readonly Edit[]): boolean {
 
 export function editedTexts({ run }: Deployment, candidates: readonly Candidate[]): Texts {
   const texts = new Map<string, string>();
-  for (const [path, edits] of groupBy(editsOf(candidates), ({ span }) =>
+  for (const [path, edits] of Map.groupBy(editsOf(candidates), ({ span }) =>
     run.sources.pathOf(span.source),
   )) {
     const source = edits[0]?.span.source;

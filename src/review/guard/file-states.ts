@@ -6,7 +6,7 @@
 import type { EntryKind, Host } from "../../base/host/host.ts";
 import { staysInside } from "../../base/host/paths.ts";
 import { hasConflict } from "../../base/text/conflicts.ts";
-import { compareText, groupBy } from "../../base/text/lists.ts";
+import { compareText } from "../../base/text/lists.ts";
 import { isNewerRelease, toolVersion } from "../../base/version.ts";
 import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import {
@@ -68,12 +68,14 @@ export function newFilesOf(
 ): readonly NewFiles[] {
   const emitted = states.filter(({ after }) => after !== undefined);
   // Each cluster and target has a folder of its own.
-  return [...groupBy(emitted, ({ path }) => host.paths.dirname(path)).values()].flatMap((own) => {
-    const { path, after = "" } = own[0] as FileState;
-    const { cluster, target } = readStamp(after) as Stamp;
-    const resolved = clusters.find(({ deployment }) => deployment.name === cluster);
-    return resolved ? { resolved, target, main: host.paths.join(folder, path), states: own } : [];
-  });
+  return [...Map.groupBy(emitted, ({ path }) => host.paths.dirname(path)).values()].flatMap(
+    (own) => {
+      const { path, after = "" } = own[0] as FileState;
+      const { cluster, target } = readStamp(after) as Stamp;
+      const resolved = clusters.find(({ deployment }) => deployment.name === cluster);
+      return resolved ? { resolved, target, main: host.paths.join(folder, path), states: own } : [];
+    },
+  );
 }
 
 /**

@@ -6,7 +6,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueNotices } from "../../base/diagnostics/notice.ts";
 import { type Host, UsageError } from "../../base/host/host.ts";
-import { groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import { toolVersion } from "../../base/version.ts";
 import { produceAll } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
@@ -93,7 +93,7 @@ function joinSides(ours: FolderPlan, theirs: FolderPlan): FolderPlan {
     return ours.verdict ? ours : theirs;
 
   const all = [...ours.verdict.differences, ...theirs.verdict.differences];
-  const byOutput = groupBy(all, ({ cluster, target }) => `${cluster} ${target}`);
+  const byOutput = Map.groupBy(all, ({ cluster, target }) => `${cluster} ${target}`);
   const differences = [...byOutput.values()].map((sides) => ({
     ...(sides[0] as Difference),
     warnings: uniqueNotices(sides.flatMap(({ warnings }) => warnings)),
@@ -104,8 +104,9 @@ function joinSides(ours: FolderPlan, theirs: FolderPlan): FolderPlan {
   }));
 
   // An `allow` is unused only if neither side needs it.
-  const findings = groupBy([...ours.diagnostics, ...theirs.diagnostics], ({ message, primary }) =>
-    [message, primary.start].join("\n"),
+  const findings = Map.groupBy(
+    [...ours.diagnostics, ...theirs.diagnostics],
+    ({ message, primary }) => [message, primary.start].join("\n"),
   );
   const diagnostics = [...findings.values()].flatMap(([finding, same]) =>
     finding && (finding.code !== "unused-allow" || same) ? finding : [],

@@ -3,7 +3,6 @@
  * line ends, and they do not run. It also marks data-check.yaml as generated, so that code review folds it.
  */
 import type { Host } from "../../base/host/host.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { checkServicesName } from "../../compiler/model/service-names.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import type { FileState } from "./file-states.ts";
@@ -28,7 +27,7 @@ export function attributesFor(
   );
   const files: FileState[] = [];
   let notes = "";
-  for (const [place, own] of groupBy(scripts, ({ path }) => path.replace(/[^/]*$/, ""))) {
+  for (const [place, own] of Map.groupBy(scripts, ({ path }) => path.replace(/[^/]*$/, ""))) {
     // Nothing happens unless a script changes, so a deleted .gitattributes does not come back at each build.
     if (!own.some(needsAttributes)) continue;
     const names = own.flatMap(({ path, after }) => (after ? path.slice(place.length) : []));

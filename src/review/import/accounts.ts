@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/text/lists.ts";
 import type { Value } from "../../compiler/read/value.ts";
 import type { Note } from "./draft.ts";
 import type { Difference, Entry } from "./ledger.ts";
@@ -30,20 +29,20 @@ function sectionOf(difference: Difference): Section {
 }
 
 export function accountsOf(all: readonly Difference[]): Accounts {
-  const sections = groupBy(all, sectionOf);
+  const sections = Map.groupBy(all, sectionOf);
   const of = (section: Section) => sections.get(section) ?? [];
   // A new field without an effect, such as `x-defaults`, is no news.
   const added = of("added").filter(({ after }) => after?.idle === undefined);
   const covered = of("covered").flatMap((one) => classOf(one) ?? []);
   return {
     changed: [...new Set(covered), ...bySubjects(of("changed"), change).map(lineOf)],
-    added: [...groupBy(bySubjects(added, addition), ([subjects]) => subjects)].flatMap(
+    added: [...Map.groupBy(bySubjects(added, addition), ([subjects]) => subjects)].flatMap(
       ([subjects, items]) =>
         rows(items.map(([, text]) => text)).map((row) => lineOf([subjects, row])),
     ),
     lost: [
       ...of("lost").map(loss),
-      ...[...groupBy(of("idle"), ({ before }) => before?.idle)].flatMap(([why, group]) =>
+      ...[...Map.groupBy(of("idle"), ({ before }) => before?.idle)].flatMap(([why, group]) =>
         idleNotes(why, group),
       ),
     ],
@@ -54,7 +53,7 @@ type Item = readonly [subjects: string, text: string];
 
 /** Workloads with the same difference share a line. */
 function bySubjects(all: readonly Difference[], describe: (one: Difference) => string): Item[] {
-  return [...groupBy(all, describe)].map(([text, group]) => [
+  return [...Map.groupBy(all, describe)].map(([text, group]) => [
     [...new Set(group.map(({ subject }) => subject))].join(", "),
     text,
   ]);

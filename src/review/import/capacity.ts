@@ -1,6 +1,6 @@
 /** Refuses a program that would run less than the files do. A line in the report is too easy to overlook. */
 
-import { groupBy, listed } from "../../base/text/lists.ts";
+import { listed } from "../../base/text/lists.ts";
 import { isGroupRole } from "../../compiler/catalog/milvus/groups.ts";
 import { groupVariable } from "../../compiler/model/groups.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
@@ -21,7 +21,7 @@ const sizes = ["memory", "cpu", "gpu"] as const;
 /** A program gives all containers of a component the same image and size. */
 export function unevenComponents({ workloads }: View): Obstacle[] {
   const running = workloads.filter(({ count, isTask, product }) => product && count > 0 && !isTask);
-  return [...groupBy(running, ({ component }) => component)].flatMap(([component, all]) => {
+  return [...Map.groupBy(running, ({ component }) => component)].flatMap(([component, all]) => {
     const fields = unevenFields(all);
     if (fields.length === 0) return [];
     const names = listed(all.map(({ name }) => name));

@@ -3,7 +3,7 @@
  * where the view differs from that outline, which keeps the program short without repeating the catalog here.
  */
 
-import { compareText, groupBy } from "../../base/text/lists.ts";
+import { compareText } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
@@ -125,7 +125,7 @@ function withSortedRoles(view: View): View {
           [...variables].map(([name, { value }]) => `${name}=${value.text}`).sort(),
         ])
       : "";
-  const workloads = [...groupBy(view.workloads, ({ component }) => component).values()].flatMap(
+  const workloads = [...Map.groupBy(view.workloads, ({ component }) => component).values()].flatMap(
     (all) => all.sort((one, other) => compareText(keyOf(one), keyOf(other))),
   );
   return { ...view, workloads };
@@ -163,7 +163,7 @@ function resolveAlone(source: SourceFile, knownCodes: readonly string[]): Resolu
 
 function withNames({ resolved, diagnostics }: Resolution, { workloads }: View): Resolution {
   const names = new Map<string, string>();
-  for (const [component, [only, second]] of groupBy(workloads, (one) => one.component))
+  for (const [component, [only, second]] of Map.groupBy(workloads, (one) => one.component))
     if (only && !second) names.set(component, only.name);
   return { resolved: resolved.map((one) => ({ ...one, names })), diagnostics };
 }
@@ -182,7 +182,7 @@ function roleParts({ view, isAdoption }: Draft): Part[] {
     ({ component, count, product }) =>
       product === "milvus" && roleNames.includes(withoutGroup(component)) && count !== 0,
   );
-  return [...groupBy(all, ({ component }) => component)].map(([role, workloads]) => {
+  return [...Map.groupBy(all, ({ component }) => component)].map(([role, workloads]) => {
     const count = workloads.reduce((sum, one) => sum + one.count, 0);
     const at = workloads[0]?.countAt ?? workloads[0]?.at;
     const hpa = get(workloads[0]?.node, "hpa");

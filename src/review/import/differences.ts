@@ -1,4 +1,3 @@
-import { groupBy } from "../../base/text/lists.ts";
 import { resolvedOf, type Value } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { shownStore } from "../changes/stores.ts";
@@ -79,7 +78,7 @@ export function newSharedNames(before: View, after: View): Note[] {
       networks.filter(({ isExternal }) => isExternal).map((network) => ({ name, network })),
     );
 
-  return [...groupBy(joins, ({ network }) => today(network.name))].map(([network, group]) => {
+  return [...Map.groupBy(joins, ({ network }) => today(network.name))].map(([network, group]) => {
     const names = group.map(({ name }) => name).join(" or ");
     return { what: `make sure that no other service on network "${network}" is named ${names}` };
   });

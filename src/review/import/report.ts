@@ -1,7 +1,7 @@
 /** The report of an import. It names lines instead of quoting them, because they may hold passwords. */
 
 import { positionAt } from "../../base/text/lines.ts";
-import { groupBy, listed } from "../../base/text/lists.ts";
+import { listed } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { adviseSuccessor } from "../../compiler/catalog/stores/withdrawn-images.ts";
@@ -88,7 +88,7 @@ export function renderRefusal(
 ): string {
   const names = sources.map(({ name }) => name).join(", ");
   const start = sources[0] && spanOf(sources[0], 0, 0);
-  const lines = [...groupBy(obstacles, ({ help }) => help)].flatMap(([help, group]) => [
+  const lines = [...Map.groupBy(obstacles, ({ help }) => help)].flatMap(([help, group]) => [
     ...linesOf(group.map(({ what, span = start }) => ({ what, span }))),
     `  help: ${help}`,
   ]);

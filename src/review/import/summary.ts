@@ -1,6 +1,6 @@
 /** The report of a Compose import on one screen. It leaves out only what is known to be routine. */
 
-import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { counted, listed } from "../../base/text/lists.ts";
 import { itemsAt } from "../../compiler/read/node.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
@@ -116,11 +116,11 @@ export function summarizeLosses(
     (entry) => !isRoutine(entry) && entry.after === undefined && entry.before?.value.at,
   );
   const fields = losses.filter(({ before }) => before?.idle === undefined);
-  const ofFields = [...groupBy(fields, ({ before }) => before?.name)].map(([name, group]) => {
+  const ofFields = [...Map.groupBy(fields, ({ before }) => before?.name)].map(([name, group]) => {
     const subjects = listed([...new Set(group.map(({ subject }) => subject))]);
     return subjects === "" ? `${name}` : `${name} of ${subjects}`;
   });
-  const ofIdle = [...groupBy(losses, ({ before }) => before?.idle)].flatMap(([why, group]) =>
+  const ofIdle = [...Map.groupBy(losses, ({ before }) => before?.idle)].flatMap(([why, group]) =>
     why === undefined ? [] : `${why}: ${group.length}`,
   );
   return [...linesOf(others), ...rows([...ofFields, ...ofIdle], "; ")];

@@ -1,7 +1,7 @@
 /** Checks one deployment: view → findings of the file rules and of the rules for programs. */
 
 import { createCollector, type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
-import { groupBy, uniqueBy } from "../../base/text/lists.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
 import { pasteHelp } from "../../compiler/read/diagnostics.ts";
@@ -149,7 +149,7 @@ export function mergeRepeats(
   view?: View,
 ): readonly Diagnostic[] {
   const names = (view?.workloads ?? []).map(({ name }) => name).sort((a, b) => b.length - a.length);
-  const groups = groupBy(diagnostics, (one) => {
+  const groups = Map.groupBy(diagnostics, (one) => {
     const { code, variant, severity, harm, message, help, primary, component = "" } = one;
     const isOfRole = roleNames.includes(component) && component !== "standalone";
     const values = valuesIn(one);

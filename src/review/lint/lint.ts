@@ -7,7 +7,6 @@ import {
   withoutRepeats,
 } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
-import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { findDeployments } from "../../compiler/read/find/deployments.ts";
 import type { FileFacts, FindPlan, FoundDeployment } from "../../compiler/read/find/found.ts";
@@ -99,7 +98,7 @@ export async function lintGroups(
   const installed = deployments.filter((found) => !copies.some((copy) => isCoveredBy(copy, found)));
 
   // The environments of one parent chart are judged together.
-  const families = groupBy(installed, (found) =>
+  const families = Map.groupBy(installed, (found) =>
     found.view?.hasParent ? sharedFileOf(found) : found,
   );
   const results = new Map(

@@ -31,6 +31,6 @@ export function withoutOwnKeys(
 
 /** A pattern for `.a.b`, also with brackets between the steps, and for `"a" "b"` after `index`. */
 function stepsOf(path: readonly string[]): string {
-  const steps = path.map((key) => `\\)?(?:\\.| +")${key.replace(/[^\w-]/g, "\\$&")}(?![\\w-])"?`);
+  const steps = path.map((key) => `\\)?(?:\\.| +")${RegExp.escape(key)}(?![\\w-])"?`);
   return steps.join("");
 }

@@ -1,6 +1,6 @@
 /** Findings in the values.yaml of a parent chart, over which each environment lays its own values. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { groupBy, listed } from "../../base/text/lists.ts";
+import { listed } from "../../base/text/lists.ts";
 import type { FoundDeployment } from "../../compiler/read/find/found.ts";
 
 /** A deployment, whose `diagnostics` are its findings. */
@@ -11,7 +11,7 @@ type CheckedValues = Pick<FoundDeployment, "sources" | "base" | "view" | "diagno
  * not have by itself names the environments that cause it.
  */
 export function acrossEnvironments<T extends CheckedValues>(results: readonly T[]): readonly T[] {
-  const bySharedFile = groupBy(
+  const bySharedFile = Map.groupBy(
     results.filter(({ view }) => view?.hasParent),
     sharedFileOf,
   );

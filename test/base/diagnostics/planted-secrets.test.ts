@@ -90,7 +90,7 @@ test.each(folders)("%s", { timeout: 600_000 }, async (folder) => {
     text.split("\n").map((_, at, lines) => ({ path, at, lines })),
   );
   const leaks = [];
-  for (const [turn, { path, at, lines }] of drawFrom([...places.entries()], share)) {
+  for (const [turn, { path, at, lines }] of await drawFrom([...places.entries()], share)) {
     if (/^\s*(?:#|\/\/|$)/.test(lines[at])) continue;
     const planted = (path.endsWith(".mvs") ? plantedInProgram : plantedInYaml)(lines[at], turn);
     const files = {

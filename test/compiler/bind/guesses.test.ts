@@ -1,6 +1,6 @@
 /** A guess gets one error, with the statement that it means. guesses.txt has model-labelled pairs. */
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isError } from "../../../src/base/diagnostics/diagnostic.ts";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
@@ -84,8 +84,8 @@ const randomGuess = fc
   )
   .map(([subject, word, form, values]) => subject + word + form.replace("@", values.join(" ")));
 
-test("--fix leaves a guess alone, or makes a valid statement of it", patience, () => {
-  fc.assert(
+test("--fix leaves a guess alone, or makes a valid statement of it", patience, async () => {
+  await fc.assert(
     fc.property(randomGuess, (guess) => {
       const fixed = applyFixes(program(guess), { check, phase: ({ code }) => phaseOf(code) });
       const codes = fixed.count > 0 ? fixed.diagnostics.map(({ code }) => code) : [];

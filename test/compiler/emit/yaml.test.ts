@@ -1,5 +1,5 @@
 /** Printed YAML has the same meaning in YAML 1.1 and 1.2, and the layout that the notes request. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { noted, plain, type Yaml } from "../../../src/compiler/emit/artifact.ts";
@@ -107,7 +107,7 @@ describe("printYaml", () => {
     for (const read of readBack(printYaml([value]))) expect(read).toEqual(plain(value));
   });
 
-  test("any text is read back unchanged in both versions", () => {
+  test("any text is read back unchanged in both versions", async () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.string({ unit: fc.constantFrom(..." \n\t#:-'\"\\{}[],&*!|>%@`$=~?0e1.ax\u2028\ufeff") }),
@@ -138,7 +138,7 @@ describe("printYaml", () => {
           ),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(tree, (value) => {
         const document = { value };
         for (const read of readBack(printYaml([document]))) expect(read).toEqual(plain(document));
@@ -186,11 +186,11 @@ lines: |
 `);
   });
 
-  test("texts that look like other types are quoted, others are not", () => {
+  test("texts that look like other types are quoted, others are not", async () => {
     const letters = fc.string({
       unit: fc.constantFrom(..."0123456789eExXoObBaAfF_.:+-/infnatruyeslf"),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(letters, (text) => {
         for (const read of readBack(printYaml([[text]]))) expect(read).toEqual([text]);
       }),

@@ -1,5 +1,5 @@
 /** The `Data:` line: what changes it, and what does not. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commentLine } from "../../../src/compiler/emit/yaml.ts";
 import { dataLine, dataSentence } from "../../../src/compiler/model/data-line.ts";
@@ -71,10 +71,10 @@ test("changes with names inside of the stores", () => {
   expect(line).toBe("etcd(1)/by-dev/m minio(1)/b/files woodpecker/c/w");
 });
 
-test("is read back from the header of a file, with any names", patience, () => {
+test("is read back from the header of a file, with any names", patience, async () => {
   const [one] = compileText("cluster a standalone < milvus 2.5.27; storage rocksmq >").resolved;
   const { deployment } = one as NonNullable<typeof one>;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: "binary", minLength: 1 }), (metadataPrefix) => {
       const dataNames = { ...deployment.dataNames, metadataPrefix, channelPrefix: metadataPrefix };
       const line = dataLine({ ...deployment, dataNames });

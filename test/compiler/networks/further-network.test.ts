@@ -1,6 +1,6 @@
 /** An additional network connects only its members, in the IR and in the output. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { compose } from "../../../targets/compose/target.ts";
@@ -47,8 +47,8 @@ function strangers(
   return [...after].filter((pair) => !known.has(pair) && !isInside(pair));
 }
 
-test("only members share an additional network", patience, () => {
-  fc.assert(
+test("only members share an additional network", patience, async () => {
+  await fc.assert(
     fc.property(further, ({ before, after, members }) => {
       const [old, now] = [deployedFrom(before), deployedFrom(after)];
       const reachable = (one: typeof old) => reachablePairs(one).map((pair) => pair.join(" "));
@@ -67,8 +67,8 @@ function pairsOf(one: Resolved): ReadonlySet<string> {
   return readCompose(composeText(one), (name) => names.has(name), isConfigured).pairs;
 }
 
-test("Compose allows no other connections, and Kubernetes does not change", patience, () => {
-  fc.assert(
+test("Compose allows no other connections, and Kubernetes does not change", patience, async () => {
+  await fc.assert(
     fc.property(further, ({ before, after, members }) => {
       const [old, now] = [resolvedFrom(before), resolvedFrom(after)];
       if (isSupported(compose, old) && isSupported(compose, now))

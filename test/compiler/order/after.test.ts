@@ -1,5 +1,5 @@
 /** `after`: the pass accepts exactly the orders that start, and the targets enforce them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyFixes, changeSources } from "../../../src/base/diagnostics/fix.ts";
 import { plain } from "../../../src/compiler/emit/artifact.ts";
@@ -24,35 +24,39 @@ const emit = (target: string, cluster) =>
     .emit(cluster)
     .flatMap((file) => (file.kind === "yaml" ? file.documents.map(plain) : []));
 
-test("the pass accepts exactly the programs whose simulated start ends well", patience, () => {
-  const verdicts = new Set<boolean>();
-  fc.assert(
-    fc.property(orderedProgram, ({ text, waits }) => {
-      const unordered = resolve(text.replace(/ \{ after .*? \}/g, "")).deployment;
-      const { components, jobs, startDependencies, milvusVersion } = unordered;
-      const members = (word: string) =>
-        components.flatMap(({ name, group }) => (group === word ? name : []));
+test(
+  "the pass accepts exactly the programs whose simulated start ends well",
+  patience,
+  async () => {
+    const verdicts = new Set<boolean>();
+    await fc.assert(
+      fc.property(orderedProgram, ({ text, waits }) => {
+        const unordered = resolve(text.replace(/ \{ after .*? \}/g, "")).deployment;
+        const { components, jobs, startDependencies, milvusVersion } = unordered;
+        const members = (word: string) =>
+          components.flatMap(({ name, group }) => (group === word ? name : []));
 
-      const gates = new Map([...components, ...jobs].map(({ name }) => [name, []]));
-      for (const wait of startDependencies) gates.get(wait.component).push(wait.for);
-      for (const [waiter, awaited] of waits)
-        for (const name of members(waiter)) gates.get(name).push(...members(awaited));
+        const gates = new Map([...components, ...jobs].map(({ name }) => [name, []]));
+        for (const wait of startDependencies) gates.get(wait.component).push(wait.for);
+        for (const [waiter, awaited] of waits)
+          for (const name of members(waiter)) gates.get(name).push(...members(awaited));
 
-      const starts = simulateStart(gates, milvusVersion);
-      verdicts.add(starts);
-      expect(errorsOf(compileAnew(text))).toMatch(starts ? /^$/ : /^(?:start-cycle.*\n?)+$/);
-    }),
-    runs(500),
-  );
-  expect(verdicts.size).toBe(2);
-});
+        const starts = simulateStart(gates, milvusVersion);
+        verdicts.add(starts);
+        expect(errorsOf(compileAnew(text))).toMatch(starts ? /^$/ : /^(?:start-cycle.*\n?)+$/);
+      }),
+      runs(500),
+    );
+    expect(verdicts.size).toBe(2);
+  },
+);
 
 const accepted = orderedProgram
   .map(({ text }) => text)
   .filter((text) => isAccepted(compileAnew(text)));
 
-test("the Compose file of an accepted program has each wait, and starts", patience, () => {
-  fc.assert(
+test("the Compose file of an accepted program has each wait, and starts", patience, async () => {
+  await fc.assert(
     fc.property(accepted, (text) => {
       const cluster = resolve(text);
       const [{ services }] = emit("compose", cluster);
@@ -73,32 +77,36 @@ test("the Compose file of an accepted program has each wait, and starts", patien
   );
 });
 
-test("the manifests wait at a Service of the ready pods, and open no port for it", patience, () => {
-  fc.assert(
-    fc.property(accepted, (text) => {
-      const cluster = resolve(text);
-      const objects = emit("k8s", cluster);
-      const find = (kinds: RegExp, name: string) =>
-        objects.find(({ kind, metadata }) => kinds.test(kind) && metadata.name === name);
+test(
+  "the manifests wait at a Service of the ready pods, and open no port for it",
+  patience,
+  async () => {
+    await fc.assert(
+      fc.property(accepted, (text) => {
+        const cluster = resolve(text);
+        const objects = emit("k8s", cluster);
+        const find = (kinds: RegExp, name: string) =>
+          objects.find(({ kind, metadata }) => kinds.test(kind) && metadata.name === name);
 
-      for (const wait of cluster.deployment.startDependencies.filter((one) => one.isWritten)) {
-        const { initContainers } = find(/Deployment|StatefulSet/, wait.component).spec.template
-          .spec;
-        const awaited = initContainers
-          .flatMap(({ args = [] }) => args)
-          .flatMap((address) => find(/^Service$/, address.split(":")[0])?.spec ?? [])
-          .filter(({ publishNotReadyAddresses }) => !publishNotReadyAddresses);
-        expect(awaited.map(({ selector }) => selector["app.kubernetes.io/component"])).toContain(
-          wait.for,
-        );
-      }
-      const policies = (all) => all.filter(({ kind }) => kind === "NetworkPolicy");
-      const unordered = resolve(text.replace(/ \{ after .*? \}/g, ""));
-      expect(policies(objects)).toEqual(policies(emit("k8s", unordered)));
-    }),
-    runs(30),
-  );
-});
+        for (const wait of cluster.deployment.startDependencies.filter((one) => one.isWritten)) {
+          const { initContainers } = find(/Deployment|StatefulSet/, wait.component).spec.template
+            .spec;
+          const awaited = initContainers
+            .flatMap(({ args = [] }) => args)
+            .flatMap((address) => find(/^Service$/, address.split(":")[0])?.spec ?? [])
+            .filter(({ publishNotReadyAddresses }) => !publishNotReadyAddresses);
+          expect(awaited.map(({ selector }) => selector["app.kubernetes.io/component"])).toContain(
+            wait.for,
+          );
+        }
+        const policies = (all) => all.filter(({ kind }) => kind === "NetworkPolicy");
+        const unordered = resolve(text.replace(/ \{ after .*? \}/g, ""));
+        expect(policies(objects)).toEqual(policies(emit("k8s", unordered)));
+      }),
+      runs(30),
+    );
+  },
+);
 
 test.each(["helm", "operator"])("%s says that it cannot enforce the order", (name) => {
   const findings = findTarget(name).supports(resolve(program("proxy { after querynode }")));

@@ -1,5 +1,5 @@
 /** Programs with random `after` settings, and a simulation of their start that shares no code with the pass. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const workers = ["proxy", "querynode", "datanode"];
 const separate = ["rootcoord", "datacoord", "querycoord", ...workers, "indexnode"];

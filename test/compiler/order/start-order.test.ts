@@ -1,5 +1,5 @@
 /** Start order: dependencies start first, everything starts once, and all connections lead to something that exists. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { portsOf, shareNetwork } from "../../../src/compiler/model/queries.ts";
 import { startOrder } from "../../../src/compiler/rules/order/stages.ts";
@@ -9,8 +9,8 @@ import { patience, runs } from "../../generator/runs.ts";
 test(
   "the start order contains each job and each component without a schedule once, after everything that it waits for",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(deployment, (one) => {
         const { components, jobs, startDependencies } = one;
         const stages = startOrder(one);
@@ -40,8 +40,8 @@ test(
 test(
   "connections lead from a component to an existing endpoint or to an external service",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(deployment, (one) => {
         const { components, connections } = one;
         for (const need of connections) {
@@ -61,8 +61,8 @@ test(
 test(
   "components that must connect share a network, and networks only contain existing components",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(deployment, (one) => {
         const { components, connections, networks } = one;
         const names = new Set(components.map(({ name }) => name));
@@ -79,8 +79,8 @@ test(
 test(
   "Milvus waits for the dependencies that it connects to, and has one of each kind",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         deployment,
         ({ components, dependencies, externals, connections, startDependencies }) => {
@@ -105,8 +105,8 @@ test(
 test(
   "references inside of an IR exist, and endpoints of one process have different ports",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(deployment, ({ components, jobs, publications, secrets }) => {
         const endpoints = components.flatMap(({ name, endpoints: own }) => {
           const ports = own.map(({ port, protocol }) => `${protocol} ${port}`);

@@ -1,5 +1,5 @@
 /** Each published port is in the output once, without conflicts. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Publication } from "../../../src/compiler/model/schema.ts";
 import { compose } from "../../../targets/compose/target.ts";
@@ -15,8 +15,8 @@ function meet(a: Publication, b: Publication): boolean {
   return a.port === b.port && sameAddress;
 }
 
-test("no two endpoints of an accepted cluster share address and port", patience, () => {
-  fc.assert(
+test("no two endpoints of an accepted cluster share address and port", patience, async () => {
+  await fc.assert(
     fc.property(deployment, ({ publications }) => {
       for (const [index, one] of publications.entries())
         for (const other of publications.slice(index + 1))
@@ -29,8 +29,8 @@ test("no two endpoints of an accepted cluster share address and port", patience,
 test(
   "on Compose, the same program with a second `expose` for a used port has an error",
   patience,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(oneCluster, ({ clusters: [cluster] }) => {
         if (cluster === undefined) return;
         const { deployments } = compileProgram(printProgram({ clusters: [cluster] })).workspace;
@@ -67,8 +67,8 @@ function publishedIn(text: string): string[] {
     .sort();
 }
 
-test("each `expose` is in the Compose file exactly once", patience, () => {
-  fc.assert(
+test("each `expose` is in the Compose file exactly once", patience, async () => {
+  await fc.assert(
     fc.property(resolved, (one) => {
       fc.pre(isSupported(compose, one));
       const wanted = one.deployment.publications.map(

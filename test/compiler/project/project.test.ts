@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { valueIn, withValue } from "../../../src/compiler/project/env-files.ts";
@@ -51,14 +51,14 @@ test.each([
   expect(await findIncluder(createNodeHost(), output, {})).toBe(expected);
 });
 
-test("a written value is read again, and the other lines stay", () => {
+test("a written value is read again, and the other lines stay", async () => {
   const value = fc.string({ unit: fc.constantFrom(..."an1 $&{}#'\"\\\n=é"), minLength: 1 });
   const text = fc.constantFrom("A=1", "A=1\r\n", "B=\nA=1\n", "export B=''\nA=1\n");
   const property = fc.property(text, value, (before, wanted) => {
     const after = withValue(before, "B", wanted);
     expect([valueIn(after, "A"), valueIn(after, "B")]).toEqual(["1", wanted]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each([

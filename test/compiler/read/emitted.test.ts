@@ -1,5 +1,5 @@
 /** The stores that a reader finds in emitted files are those of the IR. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { withoutAccount } from "../../../src/compiler/catalog/components/cloud-stores.ts";
 import { dataLine } from "../../../src/compiler/model/data-line.ts";
@@ -78,7 +78,7 @@ test("stores read from emitted files without comments equal those of the IR", {
   const share = rare.length + numRuns;
   for (const text of [
     ...rare,
-    ...fc.sample(oneCluster, { seed, numRuns: 100 + numRuns * 8 }).map(printProgram),
+    ...(await fc.sample(oneCluster, { seed, numRuns: 100 + numRuns * 8 })).map(printProgram),
   ]) {
     const open = targets.filter(({ name }) => counts.get(name) < share);
     if (open.length === 0) break;

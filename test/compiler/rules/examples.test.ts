@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
-import { groupBy } from "../../../src/base/text/lists.ts";
 import { rules } from "../../../src/compiler/rules/index.ts";
 import type { Rule } from "../../../src/compiler/rules/rule.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
@@ -32,7 +31,7 @@ describe("the list of rules", () => {
   });
 
   it("has no cases for unknown rules", () => {
-    for (const [category, own] of groupBy(rules, (rule) => rule.category))
+    for (const [category, own] of Map.groupBy(rules, (rule) => rule.category))
       expect(own.map(({ code }) => code)).toEqual(
         expect.arrayContaining([...sectionsOf(category).keys()]),
       );

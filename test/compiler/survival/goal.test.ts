@@ -1,5 +1,5 @@
 /** `survive`: its helps end in a program that passes, and it changes no output. Sizes and budgets follow the model. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
 import { defaultShape, vectorsThatFit } from "../../../src/compiler/catalog/sizing/capacity.ts";
@@ -16,10 +16,10 @@ const cluster = (body, version = "2.6.27") =>
 const deployed = (text) => compileText(text).resolved[0].deployment;
 const twice = "config { queryCoord.clusterLevelLoadReplicaNumber 2 }";
 
-test("the helps end in a program that passes, and no fix touches a store", patience, () => {
+test("the helps end in a program that passes, and no fix touches a store", patience, async () => {
   const storesOf = (text) =>
     deployed(text).components.filter(({ product }) => product !== "milvus");
-  fc.assert(
+  await fc.assert(
     fc.property(design, (values) => {
       const text = programOf(values);
       const findings = compileText(text).diagnostics.filter(

@@ -1,5 +1,5 @@
 /** The model of failures against a search through all placements, losses and assignments of nodes to copies. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { failuresOf, verdictOf } from "../../../src/compiler/survival/failures.ts";
 import { topologyOf } from "../../../src/compiler/survival/topology.ts";
@@ -78,9 +78,9 @@ function worstSearch({ querynode, streamingnode, copies, filled }, [lostQueries,
   );
 }
 
-test("the model agrees with a search through all placements and losses", patience, () => {
+test("the model agrees with a search through all placements and losses", patience, async () => {
   const seen = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(design, (cluster) => {
       const [{ deployment }] = resolveSources([
         { name: "a.mvs", text: programOf(cluster) },

@@ -1,5 +1,5 @@
 /** Small clusters with a goal, as values and as programs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const spread = fc.constantFrom("host", "host", "zone", "zone", "zone", undefined);
 const sized = (...counts) => fc.record({ count: fc.constantFrom(...counts), spread });

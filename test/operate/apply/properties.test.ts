@@ -105,7 +105,7 @@ describe.each(histories)("%s", (_, texts) => {
       })),
     );
 
-    for (const { call, index, fault } of drawFrom(faults, share)) {
+    for (const { call, index, fault } of await drawFrom(faults, share)) {
       const world = start.copy();
       world.fault = (__, at) => (at === index ? fault : undefined);
       const first = await world.apply(words);

@@ -1,6 +1,6 @@
 /** The doctor's line for each application. The saved observations are from real clients, with one mistake each. */
 import { readFileSync, writeFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { clientErrors } from "../../../src/compiler/catalog/clients/errors.ts";
 import { doctor } from "../../../src/index.ts";
@@ -254,7 +254,7 @@ test("no text around or inside a known phrase reaches the report or the saved ob
   );
   const joint = fc.constantFrom(" ", ": ", "=", ":4711 ", "[", ", ");
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       lead,
       joint,
       fc.shuffledSubarray(phrases, { minLength: phrases.length }),

@@ -1,3 +1,5 @@
+import * as fc from "fast-check";
+
 /** The options of the properties about foreign objects. One run has many of them, and takes some seconds. */
 const numRuns = Number(process.env.NEIGHBOURS ?? 1);
 
@@ -10,5 +12,5 @@ export const runsOf = (scenario) => ({
     [...scenario].reduce((sum, letter) => sum + letter.charCodeAt(0), 0),
   numRuns,
   endOnFailure: true,
-  unbiased: true,
+  plugins: [fc.unbiased()],
 });

@@ -1,5 +1,5 @@
 /** Draws pairs of programs from the samples of the vocabulary. Each sample is an edit in both directions. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { diff } from "../../../src/index.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, isAccepted, isSupported } from "../../generator/compiled.ts";
@@ -40,7 +40,7 @@ const unusable = /googleapis|context |standby-of|passwords |parent "|«chart |va
  * refused or as data at risk stays alone, and at most each fourth pair is of that kind while others remain.
  */
 export async function* drawPairs(platform, seed) {
-  const waiting = listEdits(platform, seed);
+  const waiting = await listEdits(platform, seed);
   const lonely = [];
 
   for (let count = 1; waiting.length + lonely.length > 0; count += 1) {
@@ -60,9 +60,11 @@ export function compileFor(name, text) {
 }
 
 /** A setting that each component has is tried on one of them, which the seed chooses. */
-function listEdits({ target, excluded }, seed) {
-  const shuffle = (items) =>
-    fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { seed, numRuns: 1 })[0];
+async function listEdits({ target, excluded }, seed) {
+  const shuffle = async (items) =>
+    (
+      await fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { seed, numRuns: 1 })
+    )[0];
   const isForTarget = ({ path, subject }) =>
     !path.startsWith("target ") ||
     path.startsWith(`target ${target} `) ||
@@ -72,7 +74,7 @@ function listEdits({ target, excluded }, seed) {
     (sample) => isForTarget(sample) && !unusable.test(sample.text) && !excluded?.test(sample.text),
   );
   const bySetting = new Map(
-    shuffle(usable).map((sample) => [
+    (await shuffle(usable)).map((sample) => [
       sample.subject
         ? /«(?:target k8s \{ )?\S+/.exec(sample.text)[0] + sample.path.split(" ").at(-1)
         : sample.text,

@@ -1,5 +1,5 @@
 /** The real chart judges whether an edit has an effect, after an import and under `defaults chart`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { uniqueBy } from "../../../src/base/text/lists.ts";
 import { helm } from "../../../targets/helm/target.ts";
@@ -47,7 +47,7 @@ withOracle("helm", findHelms, ([tool]) => {
   );
 
   test("after an import and its edits, the chart gives Milvus what the program says", async () => {
-    for (const journey of fc.sample(journeys, { ...runs(20), unbiased: true }))
+    for (const journey of await fc.sample(journeys, { ...runs(20), plugins: [fc.unbiased()] }))
       for (const { text, output, deployment } of (await travel(journey)).stops) {
         const objects = renderRelease([output], tool);
         const named = (kind, name) =>

@@ -4,7 +4,7 @@
  * table of effects was recorded on the chart's defaults with made-up values, so it has seen neither these bases nor
  * these values. `MILVUSC_COUNT` is the number of edits, and `MILVUSC_SEED` draws others.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
@@ -21,7 +21,7 @@ const header = `# milvusc:place release=shop namespace=a chart=${version}\n`;
 const count = Number(process.env.MILVUSC_COUNT ?? 200);
 const seed = Number(process.env.MILVUSC_SEED ?? 1);
 
-const edits = fc.sample(
+const edits = await fc.sample(
   fc
     .constantFrom(...Object.keys(bases))
     .chain((name) =>
@@ -29,7 +29,7 @@ const edits = fc.sample(
         .constantFrom(...listEdits(chartNamed(version), bases[name]))
         .map((edit) => ({ name, edit })),
     ),
-  { numRuns: count, seed, unbiased: true },
+  { numRuns: count, seed, plugins: [fc.unbiased()] },
 );
 
 withOracle("helm", findHelms, ([helm]) => {

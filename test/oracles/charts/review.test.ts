@@ -1,5 +1,5 @@
 /** What the chart makes of our values passes our own `check`, apart from what `check` says of the program too. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { isAtLeast } from "../../../src/compiler/catalog/version.ts";
@@ -93,9 +93,9 @@ withOracle("helm", findHelms, ([tool]) => {
   test("over written and generated programs", async () => {
     // With one version of the chart, few programs render, so a sample is not smaller.
     const { seed, numRuns } = runs(120);
-    const generated = fc
-      .sample(oneCluster, { seed, numRuns: Math.max(120, numRuns) })
-      .map((program) => printProgram(program));
+    const generated = (await fc.sample(oneCluster, { seed, numRuns: Math.max(120, numRuns) })).map(
+      (program) => printProgram(program),
+    );
     let count = 0;
     for (const text of [...Object.values(programs), ...generated]) {
       const findings = await addedFindings(text);

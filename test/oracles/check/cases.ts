@@ -1,7 +1,7 @@
 /** The files that are judged. `MILVUSC_COUNT` and `SEED` choose how many mutations, and which. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { fileRules } from "../../../src/compiler/rules/file-rules.ts";
 import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { right, wrong } from "../../compiler/rules/yaml-cases.ts";
@@ -70,7 +70,7 @@ async function chosen(samples, count) {
       );
   }
   const all = [...before.keys()].flatMap(mutationsOf);
-  const [order] = fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
+  const [order] = await fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
     ...runs(1),
     numRuns: 1,
   });

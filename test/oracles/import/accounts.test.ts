@@ -53,11 +53,11 @@ const compose = await findCompose();
 withOracle(
   "compose",
   () => compose,
-  ({ words: [program, ...words] }) => {
+  async ({ words: [program, ...words] }) => {
     const top = mkdtempSync(join(oracleFolder("import"), "run-"));
     afterAll(() => rmSync(top, { recursive: true }));
     judgeAll(
-      [...composeSamples, ...mutations(composeSamples, composeAdditions)],
+      [...composeSamples, ...(await mutations(composeSamples, composeAdditions))],
       async ({ name: sample, file, tree, files }) => {
         const folder = mkdtempSync(join(top, "shop-"));
         const write = (name, text) => {

@@ -2,7 +2,7 @@
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
@@ -33,11 +33,15 @@ function rendered(program, chart, texts, env = {}) {
 }
 
 /** `render` gets the files of the two sides. Every other program has its own values inline. */
-function judge(version, render, more = []) {
+async function judge(version, render, more = []) {
   const pulsar = chartNamed(version).defaultOf("pulsarv3", "enabled") ? "pulsarv3" : "pulsar";
   const numRuns = Number(process.env.MILVUSC_COUNT ?? 40);
   const samples = [
-    ...fc.sample(generatedValues(pulsar), { seed: runs(1).seed, numRuns, unbiased: true }),
+    ...(await fc.sample(generatedValues(pulsar), {
+      seed: runs(1).seed,
+      numRuns,
+      plugins: [fc.unbiased()],
+    })),
     ...more,
   ];
   let refused = 0;
@@ -82,13 +86,13 @@ const template = `{{- $values := deepCopy .Values }}
 {{ toYaml (dict "values" $values) }}`;
 
 // Without the Milvus chart, a stand-in has the defaults of the catalog.
-withOracle("renderers", findRenderers, (PATH) => {
+withOracle("renderers", findRenderers, async (PATH) => {
   const chart = join(folder, "chart");
   mkdirSync(join(chart, "templates"), { recursive: true });
   writeFileSync(join(chart, "Chart.yaml"), "{apiVersion: v2, name: milvus, version: 5.0.19}");
   writeFileSync(join(chart, "templates/values.yaml"), template);
   const { defaultOf } = chartNamed("5.0.19");
-  judge("5.0.19", (sides) => {
+  await judge("5.0.19", (sides) => {
     const defaults = [...sides.flat(), "{cluster: {enabled: true}, attu: {enabled: false}}"]
       .flatMap((text) => leaves(parsed(text)))
       .filter(([path]) => defaultOf(...path) !== undefined)

@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { shellWord } from "../../../src/base/text/shell.ts";
 import { sampleOf } from "../../generator/runs.ts";
@@ -56,7 +56,7 @@ const layouts = [".", "milvus", "ops/my stack"].flatMap((file) =>
     [...new Set([".", file, program, "elsewhere"])].map((shell) => ({ file, program, shell })),
   ),
 );
-const samples = fc.sample(generated, {
+const samples = await fc.sample(generated, {
   seed: Number(process.env.SEED ?? 1),
   numRuns: layouts.length,
 });
@@ -81,7 +81,7 @@ const compose = await findCompose();
 withOracle(
   "compose",
   () => compose,
-  ({ words }) => {
+  async ({ words }) => {
     const docker = `#!/bin/sh
       [ "$1" = compose ] || exit 0
       shift; options=
@@ -92,7 +92,7 @@ withOracle(
       esac`;
 
     test.each(
-      sampleOf(
+      await sampleOf(
         layouts.map((layout, index) => ({ ...layout, ...samples[index] })),
         3,
       ),

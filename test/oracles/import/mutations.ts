@@ -1,5 +1,5 @@
 /** Hand-written files with one value changed, emptied or added. `MILVUSC_COUNT` and `SEED` choose how many and which. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../generator/runs.ts";
 
 export const isMap = (value) => value?.constructor === Object;
@@ -32,12 +32,11 @@ export function changed(value) {
 }
 
 /** `additions` gives the `[path, value]` that may be added to a sample. */
-export function mutations(samples, additions, share = 1) {
+export async function mutations(samples, additions, share = 1) {
   const numRuns = Math.ceil(Number(process.env.MILVUSC_COUNT ?? 40) * share);
   const choices = fc.tuple(fc.nat(), fc.nat(), fc.nat());
-  return fc
-    .sample(choices, { seed: runs(1).seed, numRuns, unbiased: true })
-    .map(([first, second, third]) => {
+  return (await fc.sample(choices, { seed: runs(1).seed, numRuns, plugins: [fc.unbiased()] })).map(
+    ([first, second, third]) => {
       const sample = samples[first % samples.length];
       const how = ["changed", "emptied", "added", "added"][second % 4];
       const own = leaves(sample.tree, true);
@@ -46,7 +45,8 @@ export function mutations(samples, additions, share = 1) {
       const value = all === own ? (how === "changed" ? changed(old) : "") : old;
       const name = `${sample.name}: ${path.join(".")} ${how}`;
       return { ...sample, name, tree: withValue(sample.tree, path, value) };
-    });
+    },
+  );
 }
 
 /** The lines of a report that account for differences. */

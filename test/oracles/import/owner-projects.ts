@@ -1,5 +1,5 @@
 /** Draws an application's Compose project with Milvus, and ways in which its team runs it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stringify } from "yaml";
 import { variable } from "../../review/import/files.ts";
 

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { patience, runs } from "../../generator/runs.ts";
@@ -91,8 +91,11 @@ const both = newest.oracle && oldest.oracle && { oracle: [oldest.oracle, newest.
 withOracle(
   "compose-oldest",
   () => both ?? { reason: newest.reason ?? oldest.reason },
-  (tools) => {
-    const samples = fc.sample(fc.tuple(traits, way, way), { ...runs(160), unbiased: true });
+  async (tools) => {
+    const samples = await fc.sample(fc.tuple(traits, way, way), {
+      ...runs(160),
+      plugins: [fc.unbiased()],
+    });
     const tally = { refused: [], compared: 0 };
 
     test.for(samples)("project %#", patience, ([drawn, ...ways]) => {

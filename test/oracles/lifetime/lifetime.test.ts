@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { isSample, runs } from "../../generator/runs.ts";
 import { registry } from "../../operate/apply/lifetime/program.ts";
@@ -55,7 +55,7 @@ async function prepareNode(): Promise<void> {
   expect(run("kubectl", ["apply", "-f", "-"], { input }).status).toBe(0);
 }
 
-function testSequences(target, count: number, Site): void {
+async function testSequences(target, count: number, Site): Promise<void> {
   const { seed, numRuns } = runs(count);
   const tally = new Map();
   const report = (line) =>
@@ -67,7 +67,7 @@ function testSequences(target, count: number, Site): void {
   });
 
   // Otherwise, manifests and Helm would get the same sequences.
-  const drawn = fc.sample(sequences(target, lengths), {
+  const drawn = await fc.sample(sequences(target, lengths), {
     seed: seed + target.length,
     numRuns: isSample ? 1 : numRuns,
   });
@@ -98,8 +98,8 @@ withOracle("lifetime-compose", findTools, () => testSequences("compose", 40, Pro
 withOracle(
   "lifetime-k8s",
   () => findTools(...forNode),
-  () => {
-    testSequences("k8s", 15, Manifests);
+  async () => {
+    await testSequences("k8s", 15, Manifests);
     beforeAll(prepareNode, hour);
   },
 );
@@ -107,8 +107,8 @@ withOracle(
 withOracle(
   "lifetime-helm",
   () => findTools(...forNode, "MILVUSC_HELM_CHART"),
-  () => {
-    testSequences("helm", 15, Release);
+  async () => {
+    await testSequences("helm", 15, Release);
     beforeAll(prepareNode, hour);
     beforeAll(
       () => commandOrThrow(["helm", "package", MILVUSC_HELM_CHART, "-d", oracleFolder("lifetime")]),

@@ -3,9 +3,8 @@
  * `MILVUSC_GOALS=24` tries that many programs.
  */
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { groupBy } from "../../../src/base/text/lists.ts";
 import { starter } from "../../../src/cli/starters.ts";
 import { sizeOf } from "../../../src/compiler/model/size.ts";
 import { targets } from "../../../targets/all.ts";
@@ -21,7 +20,7 @@ import { startCluster } from "./cluster.ts";
 
 const count = Number(process.env.MILVUSC_GOALS ?? 2);
 const production = (target) => starter("distributed", target, "shop", "production");
-const designs = fc.sample(
+const designs = await fc.sample(
   design.filter(({ unit }) => unit !== "process"),
   { ...runs(1), numRuns: count },
 );
@@ -113,11 +112,11 @@ async function install(
 async function endangered({ pods, nodes, unit, domains = 3 }) {
   const domainOf = ({ spec }) =>
     nodes.find(({ name }) => name === spec.nodeName)[unit === "zone" ? "zone" : "name"];
-  const workloads = groupBy(await pods(), ({ metadata }) => metadata.ownerReferences[0].name);
+  const workloads = Map.groupBy(await pods(), ({ metadata }) => metadata.ownerReferences[0].name);
 
   return [...workloads].flatMap(([name, own]) => {
     if (/datanode|recovery/.test(name)) return [];
-    const lost = Math.max(...[...groupBy(own, domainOf).values()].map(({ length }) => length));
+    const lost = Math.max(...[...Map.groupBy(own, domainOf).values()].map(({ length }) => length));
     const product = name.includes("zookeeper") ? "etcd" : /etcd|minio|kafka|pulsar/.exec(name)?.[0];
     // The model's verdict on copies rests on an even spread of these nodes.
     const isUneven =
@@ -171,7 +170,7 @@ withOracle(
       const members = (await running.pods()).filter(({ metadata }) =>
         metadata.name.startsWith("minio"),
       );
-      const [node] = [...groupBy(members, ({ spec }) => spec.nodeName)].find(
+      const [node] = [...Map.groupBy(members, ({ spec }) => spec.nodeName)].find(
         ([, own]) => own.length === 2,
       );
       expect(await running.drain(node, 20)).toContainEqual(expect.stringMatching(/^minio/));

@@ -1,5 +1,5 @@
 /** A secret under any name appears in no report and in no plan. Known settings keep their values. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { changedFields } from "../../../src/operate/apply/fields.ts";
 import { milvusc } from "../../support/command-line.ts";
@@ -63,7 +63,7 @@ async function report(plant: Plant, name: string, texts: readonly string[], form
 }
 
 test.each(Object.entries(plants))("diff hides %s", async (_, plant) => {
-  const property = fc.asyncProperty(names, secrets, async (name, texts) => {
+  const property = fc.property(names, secrets, async (name, texts) => {
     for (const format of ["pretty", "json", "markdown"]) {
       const { exit, output, errors } = await report(plant, name, texts, format);
       expect(exit, errors).toBe(0);
@@ -74,7 +74,7 @@ test.each(Object.entries(plants))("diff hides %s", async (_, plant) => {
   await fc.assert(property, { seed: 1, numRuns: 12 });
 });
 
-test("a plan hides a value under any name that the user has chosen", () => {
+test("a plan hides a value under any name that the user has chosen", async () => {
   const places = fc.constantFrom<(name: string, value: string) => unknown>(
     (name, value) => ({ environment: { [name]: value } }),
     (name, value) => ({ environment: { USER_YAML: `plugin: {${name}: ${value}}` } }),
@@ -91,7 +91,7 @@ test("a plan hides a value under any name that the user has chosen", () => {
     expect(fields).toHaveLength(1);
     expect(JSON.stringify(fields)).not.toMatch(leak);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test.each([

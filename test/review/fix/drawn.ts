@@ -1,5 +1,5 @@
 /** Draws a Compose project with known faults, written in any style. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Document, visit } from "yaml";
 
 const flags = (names) =>

@@ -1,5 +1,5 @@
 /** A plain `check` says what the fixer knows: how many fixes there are, and what an edit risks. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
@@ -64,6 +64,6 @@ test("a program's finding says without --fix why its fix is skipped", async () =
 });
 
 test("the count is that of the fixes which are then made", async () => {
-  const property = fc.asyncProperty(drawnProjects, ({ files }) => expectTrueCount(files));
+  const property = fc.property(drawnProjects, ({ files }) => expectTrueCount(files));
   await fc.assert(property, { seed: 1, numRuns: process.env.SAMPLE ? 4 : 40, endOnFailure: true });
 });

@@ -1,5 +1,5 @@
 /** Draws a program together with an override file, or with a file that includes its output. Many are wrong. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stringify } from "yaml";
 import { milvusc } from "../../support/command-line.ts";
 

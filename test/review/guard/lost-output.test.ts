@@ -107,7 +107,7 @@ describe("an edit that puts data at risk is refused, or the build says that it t
     );
   };
   // Each edit goes to one way. With EVERY=1, each way gets all of them.
-  const hands = deal(risky, ways.length);
+  const hands = await deal(risky, ways.length);
 
   test.each(ways.map((way, index) => ({ ...way, index })))(
     "$name",

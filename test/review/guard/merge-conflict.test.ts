@@ -88,8 +88,8 @@ async function expectRefused(text, ...options) {
   return said;
 }
 
-describe.each(["merge", "rebase"])("%s", (command) => {
-  test.each(sampleOf(pairs, 3))("of %s and %s", async (first, second) => {
+describe.each(["merge", "rebase"])("%s", async (command) => {
+  test.each(await sampleOf(pairs, 3))("of %s and %s", async (first, second) => {
     const conflicts = combine(first, command, second);
     for (const name of [first, second]) expect(read("cluster.mvs")).toContain(edits[name][1]);
     if (second !== "clients") expect(conflicts).not.toBe("");

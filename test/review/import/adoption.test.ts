@@ -171,7 +171,10 @@ test("the comparison finds a changed, a missing and an added value", () => {
 });
 
 test("a resource stays equal", async () => {
-  const samples = [...resourceSamples, ...mutations(resourceSamples, () => resourceAdditions)];
+  const samples = [
+    ...resourceSamples,
+    ...(await mutations(resourceSamples, () => resourceAdditions)),
+  ];
   const refusals = [];
   for (const { name, tree } of samples) {
     const { emitted, report } = await adopted({ "m.yaml": stringify(tree) }, "--namespace", "shop");

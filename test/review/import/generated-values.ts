@@ -1,5 +1,5 @@
 /** Helm values as people write them: with anchors, nulls, lists, the spellings of YAML 1.1, and a user.yaml. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const oneOf = (...texts) => fc.constantFrom(...texts);
 /** Each group of alternatives gives a line in one of three files. */

@@ -1,5 +1,5 @@
 /** Importing our own output, without its comments, gives a program with the same stores, members and ports. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { chartFor } from "../../../src/compiler/catalog/charts/index.ts";
 import { dataLine } from "../../../src/compiler/model/data-line.ts";
@@ -37,7 +37,7 @@ function facts(deployment: Deployment, target: string) {
 }
 
 test.each(targets.filter(({ name }) => name !== "k8s"))("$name", patience, async (target) => {
-  const property = fc.asyncProperty(resolved, async (one) => {
+  const property = fc.property(resolved, async (one) => {
     const { deployment } = one;
     // Data inside containers is refused.
     fc.pre(isSupported(target, one) && !dataLine(deployment).includes("disk-off"));

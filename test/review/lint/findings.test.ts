@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose's variables
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { textOfSpan } from "../../../src/base/text/source.ts";
@@ -227,7 +227,7 @@ test("any value in any place gives findings within the file", { timeout: 600_000
       ? Object.keys(value).flatMap((key) => [[value, key], ...slots(value[key])])
       : [];
   const edits = fc.tuple(fc.constantFrom(...texts), fc.noBias(fc.nat()), fc.constantFrom(...odd));
-  for (const [text, at, value] of fc.sample(edits, runs(200))) {
+  for (const [text, at, value] of await fc.sample(edits, runs(200))) {
     const document = parse(text);
     const all = slots(document);
     const [owner, key] = all[at % all.length];

@@ -1,5 +1,5 @@
 /** Generated values are imported and then edited, as their owner would: also by following each `help:`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { textOfSpan } from "../../../src/base/text/source.ts";
 import { dependencyOf } from "../../../src/compiler/model/queries.ts";

@@ -1,5 +1,5 @@
 /** `check .` and `diff .` find the same deployments, in any mix of the ways in which people keep them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { chart, workload } from "./own-chart.ts";
@@ -75,7 +75,7 @@ test.each(withMilvus)("%s alone", (name) => expectSameDeployments([name]));
 
 test("in any mix and order", async () => {
   const mixes = fc.shuffledSubarray(Object.keys(layouts), { minLength: 2, maxLength: 6 });
-  await fc.assert(fc.asyncProperty(mixes, expectSameDeployments), { seed: 1, numRuns: 12 });
+  await fc.assert(fc.property(mixes, expectSameDeployments), { seed: 1, numRuns: 12 });
 });
 
 describe("a copy of a folder is no input of the original", () => {

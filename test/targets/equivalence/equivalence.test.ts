@@ -5,7 +5,7 @@
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Target } from "../../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
@@ -32,8 +32,8 @@ describe("Kubernetes manifests", () => {
     expect(kubernetesDifferences(one, emitted(one, k8s))).toEqual([]);
   });
 
-  test("of random programs", patience, () => {
-    fc.assert(
+  test("of random programs", patience, async () => {
+    await fc.assert(
       fc.property(resolved, (one) => {
         fc.pre(isSupported(k8s, one));
         expect(kubernetesDifferences(one, emitted(one, k8s))).toEqual([]);
@@ -48,8 +48,8 @@ describe("Compose files", () => {
     expect(composeDifferences(one, emitted(one, compose))).toEqual([]);
   });
 
-  test("of random programs", patience, () => {
-    fc.assert(
+  test("of random programs", patience, async () => {
+    await fc.assert(
       fc.property(resolved, (one) => {
         fc.pre(isSupported(compose, one));
         expect(composeDifferences(one, emitted(one, compose))).toEqual([]);

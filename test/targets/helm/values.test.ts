@@ -2,7 +2,7 @@
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
@@ -67,8 +67,8 @@ describe("every key is read by the chart", () => {
     expect(unread(only(text))).toEqual([]);
   });
 
-  test("of random programs", patience, () => {
-    fc.assert(
+  test("of random programs", patience, async () => {
+    await fc.assert(
       fc.property(resolved, (one) => {
         fc.pre(isSupported(helm, one));
         expect(unread(one)).toEqual([]);

@@ -1,6 +1,6 @@
 /** The connections that the emitted policies allow are those of the IR. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import {
@@ -233,8 +233,8 @@ describe("a changed policy is noticed", () => {
   });
 });
 
-test("random programs", () => {
-  fc.assert(
+test("random programs", async () => {
+  await fc.assert(
     fc.property(resolved.filter(isSupported), (one) => runRules(one)),
     runs(10),
   );

@@ -1,5 +1,5 @@
 /** Processes receive values exactly as they were written. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
 import { literal, renderTexts } from "../../../src/compiler/emit/kubernetes/text.ts";
@@ -53,14 +53,14 @@ function rendered(value: Template, component?: Component) {
   return renderTexts([{ name: "VALUE", value }], partRenderer(layout, component)).environment;
 }
 
-test("any literal text survives the expansion", () => {
+test("any literal text survives the expansion", async () => {
   const nasty = fc.array(
     fc.constantFrom("$", "$$", "(", ")", "$(HOME)", "é", "😀", "a", "{", "}"),
     {
       maxLength: 12,
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(nasty, (pieces) => {
       const text = pieces.join("");
       expect(expand(literal(text), { HOME: "/root" })).toBe(text);

@@ -2,7 +2,7 @@
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { stableVersion } from "../../../src/compiler/catalog/version.ts";
@@ -83,8 +83,8 @@ describe("the rules of the operator", () => {
     expect(broken(resourceOf(one))).toEqual([]);
   });
 
-  test("of random programs", patience, () => {
-    fc.assert(
+  test("of random programs", patience, async () => {
+    await fc.assert(
       fc.property(resolved, (one) => {
         fc.pre(isSupported(operator, one));
         expect(broken(resourceOf(one))).toEqual([]);

@@ -1,5 +1,5 @@
 /** Programs with several networks, external stores, and ports that are drawn to collide. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { build, check, type OutputFile } from "../../../src/index.ts";
 
 export interface Network {

@@ -1,5 +1,5 @@
 /** What passes `check --strict` builds, and its ports and networks hold in the output. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { patience, runs } from "../../generator/runs.ts";
 import { composeProblems, documentsOf, installerProblems, manifestProblems } from "./judges.ts";
@@ -17,7 +17,7 @@ test("each checked target builds, with the right ports and each `internal`", pat
 
   // A tenth of the programs lacks an internal network on some target, so the coverage run takes all.
   const options = runs(400);
-  for (const program of fc.sample(programs, {
+  for (const program of await fc.sample(programs, {
     ...options,
     numRuns: Math.max(400, options.numRuns),
   }))

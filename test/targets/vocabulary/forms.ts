@@ -4,7 +4,7 @@
  */
 import type { ArgumentType } from "../../../grammar/arguments.ts";
 import { describeForm, type Form } from "../../../grammar/entry.ts";
-import { groupBy, uniqueBy } from "../../../src/base/text/lists.ts";
+import { uniqueBy } from "../../../src/base/text/lists.ts";
 import type { Span } from "../../../src/base/text/source.ts";
 import { bind } from "../../../src/compiler/bind/bind.ts";
 import type { Body, Bound } from "../../../src/compiler/bind/bound.ts";
@@ -155,7 +155,7 @@ export function derivedFrom(
     ({ path, text }) => statementsOf(text).findLast((one) => one.path === path) ?? [],
   );
   const settings = firsts.flatMap(settingOf);
-  const blocks = groupBy(settings, ({ parents }) => parents.at(-1)?.path).values();
+  const blocks = Map.groupBy(settings, ({ parents }) => parents.at(-1)?.path).values();
   return [
     ...[...uniqueBy(statements, ({ path }) => path), ...further].flatMap(formsOf),
     ...settings.flatMap(underEachForm),

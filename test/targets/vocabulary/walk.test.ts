@@ -3,7 +3,6 @@
  * That holds for each form of a statement, and with all its optional parts together.
  */
 import { expect, test } from "vitest";
-import { groupBy } from "../../../src/base/text/lists.ts";
 import { once } from "../../../src/base/text/once.ts";
 import type { Checked } from "../../../src/compiler/compile.ts";
 import { plain } from "../../../src/compiler/emit/artifact.ts";
@@ -119,13 +118,13 @@ test("every word of the vocabulary has a sample", () => {
   expect(missing.sort()).toEqual([...forChecksOnly].sort());
 });
 
-test.each([...groupBy(samples, ({ path }) => path)])("%s", (_, own) => {
+test.each([...Map.groupBy(samples, ({ path }) => path)])("%s", (_, own) => {
   const all = own.flatMap(outcomes);
   expect(all.filter((one) => one.startsWith("dropped"))).toEqual([]);
   expect(all.join("\n")).toContain("changed");
 });
 
-const forms = [...groupBy(derived, ({ path, form }) => `${path}: ${form}`)];
+const forms = [...Map.groupBy(derived, ({ path, form }) => `${path}: ${form}`)];
 
 test.each(forms)("%s", (_, own) => {
   const all = own.flatMap(outcomes);

@@ -1,6 +1,5 @@
 /** Renders the source excerpt of a diagnostic: numbered lines with underlined ranges. */
 import { lineText, placeAt, rangeOf } from "../../text/lines.ts";
-import { groupBy } from "../../text/lists.ts";
 import type { SourceFile, Span } from "../../text/source.ts";
 import type { Severity } from "../diagnostic.ts";
 import { cellsOf, printable, widthOf } from "./cells.ts";
@@ -82,7 +81,7 @@ export function croppedText(line: string, at: number, style: PrettyStyle, gutter
 }
 
 function groupByLine(marks: readonly LineMark[]): [number, LineMark[]][] {
-  const byLine = groupBy(marks, ({ line }) => line);
+  const byLine = Map.groupBy(marks, ({ line }) => line);
   for (const list of byLine.values())
     list.sort((a, b) => a.start - b.start || Number(b.primary) - Number(a.primary));
   return [...byLine].sort(([a], [b]) => a - b);

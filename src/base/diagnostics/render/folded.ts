@@ -1,6 +1,6 @@
 /** Renders findings without excerpts: one line for each message, with its places and its other keys. */
 import { positionAt } from "../../text/lines.ts";
-import { groupBy, listed } from "../../text/lists.ts";
+import { listed } from "../../text/lists.ts";
 import { joinCautions, withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
@@ -25,7 +25,7 @@ export function renderShortened({ brief, folded }: Shortened, style: PrettyStyle
     sortDiagnostics(findings).sort(compareConsequences);
 
   const lines = [
-    ...[...groupBy(worstFirst(brief), ({ code }) => code).values()].flatMap((findings) => [
+    ...[...Map.groupBy(worstFirst(brief), ({ code }) => code).values()].flatMap((findings) => [
       ...headingsOf(findings, linesOf, style),
       ...remark("help", adviceOf(findings), style, 1),
     ]),
@@ -43,7 +43,7 @@ function headingsOf(
   const subjectOf = (finding: Diagnostic): string =>
     `${finding.code} ${withoutSecrets(finding).message.replace(quotedKey, "")}`;
 
-  return [...groupBy(findings, subjectOf).values()].map((group) => {
+  return [...Map.groupBy(findings, subjectOf).values()].map((group) => {
     const { severity, code, message } = withoutSecrets(group[0] as Diagnostic);
     const places = printable(`(${locate(group)}${otherKeysOf(group)})`, style.ascii);
     const title = paint(style, severity, `${severity}[${code}]`);
@@ -55,7 +55,7 @@ function headingsOf(
 function adviceOf(findings: readonly Diagnostic[]): string | undefined {
   const shown = findings.map(withoutSecrets);
   const whys = new Set(shown.flatMap(({ why }) => why?.split("\n") ?? []));
-  const byHelp = groupBy(shown, ({ help }) => help);
+  const byHelp = Map.groupBy(shown, ({ help }) => help);
   const helps = [...byHelp]
     .slice(0, mostKeys)
     .flatMap(([help, sharing]) =>

@@ -1,6 +1,6 @@
 /** Limits the number of diagnostics, and counts them. */
 
-import { counted, groupBy } from "../../text/lists.ts";
+import { counted } from "../../text/lists.ts";
 import { withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { addMisspeltSecrets, withoutSecrets } from "../secrets/diagnostic.ts";
@@ -22,7 +22,7 @@ export function limited(diagnostics: readonly Diagnostic[], limit: number): Limi
 
   const sorted = sortDiagnostics(diagnostics);
   if (sorted.length <= limit) return { shown: sorted, omittedCount: 0 };
-  const bySeverity = groupBy(sorted, ({ severity }) => severity);
+  const bySeverity = Map.groupBy(sorted, ({ severity }) => severity);
   const ranked = severities.flatMap((severity) => bySeverity.get(severity)?.slice(0, limit) ?? []);
   const chosen = new Set(ranked.slice(0, limit));
   return {
@@ -47,7 +47,7 @@ export function omittedText(count: number): string {
 
 /** Returns a summary such as `2 errors, 1 warning`, or an empty string if there are no diagnostics. */
 export function summaryText(diagnostics: readonly Diagnostic[]): string {
-  const bySeverity = groupBy(diagnostics, ({ severity }) => severity);
+  const bySeverity = Map.groupBy(diagnostics, ({ severity }) => severity);
   const texts = severities.flatMap((severity) => {
     const count = bySeverity.get(severity)?.length;
     return count === undefined ? [] : counted(count, severity);

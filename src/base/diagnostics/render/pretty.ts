@@ -1,7 +1,6 @@
 /** Renders diagnostics for the terminal: the message, the underlined source lines and the help. */
 
 import { positionAt } from "../../text/lines.ts";
-import { groupBy } from "../../text/lists.ts";
 import { joinCautions, withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
@@ -144,5 +143,5 @@ function marksBySource({ primary, primaryLabel, labels }: Diagnostic): Mark[][] 
     { span: primary, message: primaryLabel ?? "", primary: true },
     ...labels.map((label) => ({ ...label, primary: false })),
   ];
-  return [...groupBy(marks, ({ span }) => span.source).values()];
+  return [...Map.groupBy(marks, ({ span }) => span.source).values()];
 }

@@ -1,5 +1,4 @@
 /** Near-identical files have the same findings. People read each once. JSON and SARIF keep all of them. */
-import { groupBy } from "../../text/lists.ts";
 import type { SourceFile } from "../../text/source.ts";
 import type { Diagnostic } from "../diagnostic.ts";
 import type { Block } from "./together.ts";
@@ -12,7 +11,7 @@ export function repeatsByFirst(
   if (sorted.every(({ primary }) => primary.source === sorted[0]?.primary.source))
     return new Map(sorted.map((one) => [one, []]));
   const counts = new Map<SourceFile, Map<string, number>>();
-  const groups = groupBy(sorted, (diagnostic) => {
+  const groups = Map.groupBy(sorted, (diagnostic) => {
     const { code, severity, harm, message, why, help, fixes, seen, primary } = diagnostic;
     // A fix is shown as an edit of its own file, and what `doctor` has seen differs.
     if (fixes.length > 0 || seen) return diagnostic;

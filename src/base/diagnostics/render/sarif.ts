@@ -1,6 +1,6 @@
 /** Renders diagnostics as SARIF 2.1.0, for code scanning services and editors. */
 import { rangeOf } from "../../text/lines.ts";
-import { compareText, groupBy } from "../../text/lists.ts";
+import { compareText } from "../../text/lists.ts";
 import type { Span } from "../../text/source.ts";
 import type { Diagnostic, Fix } from "../diagnostic.ts";
 import { forPrograms, omittedText } from "./limit.ts";
@@ -83,7 +83,7 @@ function messageText({ message, why, help }: Diagnostic): string {
 }
 
 function fixJson({ title, warning, edits }: Fix) {
-  const bySource = groupBy(edits, ({ span }) => span.source);
+  const bySource = Map.groupBy(edits, ({ span }) => span.source);
   return {
     description: { text: warning === undefined ? title : `${title}\n${warning}` },
     artifactChanges: [...bySource].map(([source, changes]) => ({

@@ -1,5 +1,4 @@
 /** Joins the findings of one `group` into one block for people. JSON and SARIF keep them apart. */
-import { groupBy } from "../../text/lists.ts";
 import { joinCautions } from "../cautions.ts";
 import { type Diagnostic, isError } from "../diagnostic.ts";
 
@@ -10,7 +9,7 @@ export interface Block extends Diagnostic {
 
 export function blocksOf(sorted: readonly Diagnostic[]): readonly Block[] {
   if (sorted.every(({ group }) => group === undefined)) return sorted;
-  return [...groupBy(sorted, (finding) => finding.group ?? finding).values()].flatMap(joined);
+  return [...Map.groupBy(sorted, (finding) => finding.group ?? finding).values()].flatMap(joined);
 }
 
 function joined(findings: readonly Diagnostic[]): readonly Block[] {
@@ -32,7 +31,7 @@ function joined(findings: readonly Diagnostic[]): readonly Block[] {
 
 /** Returns each text once. If they differ, each begins with the codes that it is about. */
 function linesOf(findings: readonly Diagnostic[], field: "why" | "help"): string | undefined {
-  const byText = groupBy(findings, (finding) => finding[field]);
+  const byText = Map.groupBy(findings, (finding) => finding[field]);
   if (byText.size === 1) return findings[0]?.[field];
 
   const codesOf = (sharing: readonly Diagnostic[]) =>

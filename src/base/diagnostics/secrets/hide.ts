@@ -2,7 +2,7 @@
  * Keeps secrets out of what milvusc prints, because reports end up in CI logs and pull requests. Quoted lines come
  * from `masked`, and sentences pass through `hideSecrets`.
  */
-import { groupBy, uniqueBy } from "../../text/lists.ts";
+import { uniqueBy } from "../../text/lists.ts";
 import { once } from "../../text/once.ts";
 import type { SourceFile, Span } from "../../text/source.ts";
 import { loginInAddress, secretsInValue } from "./find.ts";
@@ -125,8 +125,8 @@ const valuesOf = once(({ source, ranges }: Secrets) => {
     .filter(({ text }) => text.length <= mostLength || /^\w[\w.-]*$/.test(text))
     .sort((one, other) => other.text.length - one.text.length);
 
-  const byHead = groupBy(distinct, ({ text }) => text.slice(0, headLength));
-  const heads = groupBy(byHead.keys(), (head) => head.slice(0, leastLength));
+  const byHead = Map.groupBy(distinct, ({ text }) => text.slice(0, headLength));
+  const heads = Map.groupBy(byHead.keys(), (head) => head.slice(0, leastLength));
   const lengths = new Map(
     [...heads].map(([start, list]) => [start, [...new Set(list.map(({ length }) => length))]]),
   );

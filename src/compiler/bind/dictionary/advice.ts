@@ -1,5 +1,5 @@
 /** Puts the statements and notes of an answer into one help. */
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { clusterAt, locate } from "../../syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
@@ -84,7 +84,7 @@ function isForAllTargets([block, setting = ""]: StatementPath): boolean {
 
 /** Statements with the same head share one block. */
 function merged(paths: readonly StatementPath[]): string {
-  return [...groupBy(paths, ([head]) => head)]
+  return [...Map.groupBy(paths, ([head]) => head)]
     .map(([head, same]) => {
       const inner = same.map((path) => path.slice(1)).filter((path) => path.length > 0);
       return inner.length === 0 ? head : `${head} { ${merged(inner)} }`;

@@ -2,7 +2,6 @@
 
 import { describeForm, type Entries, type Entry, own } from "../../../../grammar/entry.ts";
 import { roleStatement, statements } from "../../../../grammar/vocabulary.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { productNames, roleNames } from "../../catalog/products.ts";
 import { rightHead } from "./arguments.ts";
@@ -53,7 +52,7 @@ const listHomes = once((entries: Entries) => homesIn(entries, []));
 let homesByWord: ReadonlyMap<string, readonly Home[]> | undefined;
 
 function homesOf(word: string): readonly Home[] {
-  homesByWord ??= groupBy(
+  homesByWord ??= Map.groupBy(
     homesIn(
       {
         // Among equally near blocks, these win.

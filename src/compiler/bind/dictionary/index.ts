@@ -4,7 +4,6 @@
  */
 
 import { suggest } from "../../../base/diagnostics/suggest.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { locate } from "../../syntax/find.ts";
 import { accessTerms } from "./access.ts";
 import { type Answer, adviceFor, describeOmitted, type Translation } from "./advice.ts";
@@ -48,7 +47,7 @@ export function wordsOf({ words }: Term): readonly string[] {
 let termsByWord: ReadonlyMap<string, readonly { readonly term: Term }[]> | undefined;
 
 function wordIndex(): NonNullable<typeof termsByWord> {
-  termsByWord ??= groupBy(
+  termsByWord ??= Map.groupBy(
     terms.flatMap((term) => wordsOf(term).map((one) => ({ term, word: plainWord(one) }))),
     (one) => one.word,
   );

@@ -1,6 +1,5 @@
 /** Asks the dictionary for each phrase of a guess, and puts the answers together. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import type * as ast from "../../syntax/ast.ts";
 import type { Answer } from "../dictionary/advice.ts";
 import { listSettings } from "../dictionary/elsewhere.ts";
@@ -117,7 +116,7 @@ function withCounts(paths: readonly StatementPath[]): readonly StatementPath[] {
 
 /** A block may have `after` and `members` only once. */
 function mergeLists(paths: readonly StatementPath[]): readonly StatementPath[] {
-  const groups = groupBy(paths, (path) =>
+  const groups = Map.groupBy(paths, (path) =>
     path.join("\n").replace(/(?<=\n(?:after|members)) .*$/, ""),
   );
   return [...groups.values()].map((same) => {

@@ -20,7 +20,7 @@ const entries = kinds.flatMap((kind) => {
     kind,
     text,
     isOwn: ownTexts.includes(text),
-    source: text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replaceAll("…", ".{0,60}?"),
+    source: RegExp.escape(text).replaceAll("…", ".{0,60}?"),
   }));
 });
 

@@ -1,6 +1,5 @@
 /** Resource groups for the chart and the operator, which split a role into Deployments that share most settings. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { hasGroups } from "../../model/groups.ts";
 import type { Component } from "../../model/schema.ts";
 import { plain, type Yaml } from "../artifact.ts";
@@ -9,7 +8,7 @@ import { type Installation, type Placed, slotsOf } from "./installation.ts";
 /** The components of each role that has groups. */
 export function groupedRoles(layout: Pick<Installation, "slots">): readonly Component[][] {
   const components = slotsOf(layout, "role").map(({ component }) => component);
-  return [...groupBy(components, ({ role }) => role).values()].filter(hasGroups);
+  return [...Map.groupBy(components, ({ role }) => role).values()].filter(hasGroups);
 }
 
 /** Gives each component of a role with groups a Deployment of its own, whose pods have the label `key`. */

@@ -1,6 +1,5 @@
 /** `annotate` and `label` for objects that a chart or the operator creates. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { nonEmpty } from "../artifact.ts";
 import { anyKind } from "../kubernetes/metadata.ts";
 import { type AddedMetadata, type Field, metadataOf } from "../kubernetes/settings.ts";
@@ -109,7 +108,7 @@ export function metadataEntries<L extends Installation>(
         }),
       ),
   );
-  return [...groupBy(pairs, ({ path }) => path.join("."))].map(([path, all]) => ({
+  return [...Map.groupBy(pairs, ({ path }) => path.join("."))].map(([path, all]) => ({
     path: path.split("."),
     value: new Map(all.map(({ key, value }) => [key, value])),
   }));

@@ -1,6 +1,5 @@
 /** Reports the objects of a chart or of the operator that `annotate` and `label` name, and do not reach. */
 import type { CodeTable } from "../../../base/diagnostics/define.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { nonEmpty } from "../artifact.ts";
 import {
   type AddedMetadata,
@@ -42,7 +41,7 @@ export function checkMetadata(
     checkAccount(added, layout, limits);
     return objects === "" ? [] : [{ added, objects, help: helpFor(added, target, objects) }];
   });
-  for (const same of groupBy(missing, ({ objects, help }) => objects + help).values()) {
+  for (const same of Map.groupBy(missing, ({ objects, help }) => objects + help).values()) {
     const { objects = "", help } = same[0] ?? {};
     const keys = [...new Set(same.map(({ added }) => `"${added.key}"`))].join(", ");
     const at = same.map(({ added }) => placeOf(added));
@@ -81,15 +80,17 @@ const kindNames: Readonly<Record<string, string>> = {
 /** For example `the Service, Secret of minio; the pods of querynode`. Empty if the statement reaches all. */
 function missedObjects(added: AddedMetadata, layout: Installation, output: MetadataOutput): string {
   const named = layout.slots.filter(({ component }) => added.components.includes(component.name));
-  const byOwner = [...groupBy(named, ({ component }) => component.group)].map(([owner, all]) => {
-    const kinds = all.flatMap((placed) => [
-      ...missedKinds(added, placed, layout, output).map((kind) => kindNames[kind]),
-      ...objectsWithoutValue(added, placed, layout).filter((name) => isNamedBy(added, name)),
-      ...(missesAddedService(added, placed, layout, output) ? ["internal Service"] : []),
-    ]);
-    return { owner, kinds: [...new Set(kinds)].join(", ") };
-  });
-  return [...groupBy(byOwner, ({ kinds }) => kinds)]
+  const byOwner = [...Map.groupBy(named, ({ component }) => component.group)].map(
+    ([owner, all]) => {
+      const kinds = all.flatMap((placed) => [
+        ...missedKinds(added, placed, layout, output).map((kind) => kindNames[kind]),
+        ...objectsWithoutValue(added, placed, layout).filter((name) => isNamedBy(added, name)),
+        ...(missesAddedService(added, placed, layout, output) ? ["internal Service"] : []),
+      ]);
+      return { owner, kinds: [...new Set(kinds)].join(", ") };
+    },
+  );
+  return [...Map.groupBy(byOwner, ({ kinds }) => kinds)]
     .filter(([kinds]) => kinds !== "")
     .map(([kinds, all]) => `the ${kinds} of ${all.map(({ owner }) => owner).join(", ")}`)
     .join("; ");

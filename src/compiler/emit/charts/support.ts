@@ -1,7 +1,7 @@
 /** Reports what is written and does not reach the subcharts, or the objects of an installer. */
 
 import { podSettings } from "../../../../grammar/pod-fields.ts";
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { findStartScriptObstacle } from "../../catalog/charts/start-script.ts";
 import { storeParts } from "../../model/data-check.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
@@ -188,7 +188,7 @@ function checkPodSettings(
           [target, "k8s"].map((block) => ["targets", block, `place:${word}`, setting] as const),
         )
         .find(isWritten) ?? ["targets"];
-    for (const same of groupBy(missed, (one) => pathOfSetting(one).join()).values()) {
+    for (const same of Map.groupBy(missed, (one) => pathOfSetting(one).join()).values()) {
       const components = [...new Set(same.map(({ component }) => component.group))].join(", ");
       const help = "Add it to the pods with an admission policy, or build with `--target k8s`.";
       dropped("class", pathOfSetting(same[0] as Placed), { target, setting, components }, help);

@@ -1,6 +1,6 @@
 /** Prints the allowed rows of a table as the rules of NetworkPolicies. */
 
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import type { End, Port, Reach, ReachTable } from "../../model/reach.ts";
 import { nonEmpty, noted, plain, type Yaml } from "../artifact.ts";
 import { cidrOf } from "../reach/exits.ts";
@@ -43,7 +43,7 @@ export function policyRows(
     ({ allowed, through, to, origin }) =>
       allowed && through === undefined && to.kind !== "unknown" && origin.kind !== "chart",
   );
-  return groupBy(printable, ({ [side]: end }) => (end.kind === "own" ? end.name : ""));
+  return Map.groupBy(printable, ({ [side]: end }) => (end.kind === "own" ? end.name : ""));
 }
 
 /** One rule for each origin and list of ports. Ports that are open to everybody get no other rule. */
@@ -56,7 +56,7 @@ export function ingressRules(rows: readonly Reach[], pods: readonly PodSet[]): r
     )
     .filter(({ ports }) => ports.length > 0);
 
-  const groups = groupBy(narrowed, ({ from, origin, ports }) =>
+  const groups = Map.groupBy(narrowed, ({ from, origin, ports }) =>
     [from.kind === "own" ? "own" : origin.kind, ...ports.map(portKey)].join(),
   );
   return [...groups.values()].map((group) => {
@@ -74,7 +74,7 @@ export function ingressRules(rows: readonly Reach[], pods: readonly PodSet[]): r
 
 /** One rule for each of the cluster's own destinations, with all its ports, and then the ways out. */
 export function egressRules(rows: readonly Reach[], pods: readonly PodSet[]): readonly Yaml[] {
-  const byDestination = groupBy(rows, ({ to }) => (to.kind === "own" ? to.name : ""));
+  const byDestination = Map.groupBy(rows, ({ to }) => (to.kind === "own" ? to.name : ""));
   const outside = byDestination.get("") ?? [];
   byDestination.delete("");
 

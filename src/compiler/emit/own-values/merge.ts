@@ -1,6 +1,6 @@
 /** Merges the values of a program with the user's own, and takes existing values apart into the two. */
 
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import {
   type Omission,
   omissionsOf,
@@ -87,7 +87,7 @@ export function leavesInForce(
 /** The items among the leaves, by list. */
 function listsOf(leaves: readonly Leaf[]): readonly (readonly [KeyPath, readonly Leaf[]])[] {
   const items = leaves.filter(({ within }) => within === "list");
-  const lists = groupBy(items, ({ path }) => keyText(path.slice(0, -1))).values();
+  const lists = Map.groupBy(items, ({ path }) => keyText(path.slice(0, -1))).values();
   return [...lists].map((list) => [list[0]?.path.slice(0, -1) ?? [], list]);
 }
 

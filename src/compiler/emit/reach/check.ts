@@ -2,7 +2,7 @@
 
 import { createReport, type Report } from "../../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
-import { groupBy, listed, uniqueBy } from "../../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { dependencyOf, isLoopback, publishedEndpoint } from "../../model/queries.ts";
 import {
@@ -97,7 +97,7 @@ function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport):
   );
   if (isUnfiltered) return;
 
-  for (const [at, rows] of groupBy(wide, (row) => placeOfRow(input, table, row)))
+  for (const [at, rows] of Map.groupBy(wide, (row) => placeOfRow(input, table, row)))
     report("widened-access", "monitor", {
       at,
       params: {

@@ -1,6 +1,6 @@
 /** What the table says in the header of a file, and after a build: who can connect, and what Milvus can connect to. */
 
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { clientPublications, isMilvus } from "../../model/queries.ts";
 import {
   admitsOnlyNamespace,
@@ -39,7 +39,7 @@ function sourceTexts(rows: readonly Reach[], table: ReachTable): readonly string
 
 /** Doors that accept the same addresses share one phrase. */
 function doorTexts(doors: ReadonlyMap<string, readonly Reach[]>): readonly string[] {
-  const bySources = groupBy(doors, ([, rows]) => {
+  const bySources = Map.groupBy(doors, ([, rows]) => {
     const ranges = rows.flatMap(({ from }) => (from.kind === "range" ? from.cidr : []));
     return listed(ranges) || "outside";
   });
@@ -51,7 +51,7 @@ function doorTexts(doors: ReadonlyMap<string, readonly Reach[]>): readonly strin
 /** Who can connect to the client port: `only from the namespace shop`. Undefined if nobody can. */
 export function clientsText(table: ReachTable): string | undefined {
   const rows = entrancesTo(table, table.client.name, table.client.port);
-  const doors = groupBy(rows, ({ through }) => through ?? "");
+  const doors = Map.groupBy(rows, ({ through }) => through ?? "");
   const direct = doors.get("") ?? [];
   doors.delete("");
   if (direct.length === 0) return undefined;
@@ -101,8 +101,8 @@ function unprotectedTexts(table: ReachTable): readonly string[] {
     ({ listener }) => hasLogin || listener.kind !== "internal",
   );
 
-  const byName = groupBy(shown, (exposure) => listenerNames([exposure]).join());
-  const bySources = groupBy(byName, ([, exposures]) => {
+  const byName = Map.groupBy(shown, (exposure) => listenerNames([exposure]).join());
+  const bySources = Map.groupBy(byName, ([, exposures]) => {
     const rows = exposures.map(({ row }) => row);
     return listed(sourceTexts(rows, table));
   });

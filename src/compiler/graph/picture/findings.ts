@@ -1,7 +1,6 @@
 /** Assigns diagnostics to the components of a cluster. */
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { overlapsAny } from "../../../base/text/lines.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { spanInFile } from "../../../base/text/source.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -20,7 +19,7 @@ export function findingsIn(
       : [],
   );
   const known = new Set(deployment.components.map(({ name }) => name));
-  const owners = [...groupBy(places, ({ component }) => component)].map(([component, own]) => ({
+  const owners = [...Map.groupBy(places, ({ component }) => component)].map(([component, own]) => ({
     component,
     isAt: overlapsAny(own.map(({ span }) => span)),
   }));
@@ -31,7 +30,7 @@ export function findingsIn(
     return [{ diagnostic, component: names.find((name) => name !== undefined && known.has(name)) }];
   });
   return new Map(
-    [...groupBy(found, ({ component }) => component)].map(([component, list]) => [
+    [...Map.groupBy(found, ({ component }) => component)].map(([component, list]) => [
       component,
       list.map(({ diagnostic }) => diagnostic),
     ]),

@@ -1,6 +1,5 @@
 /** Sorts the components of a deployment into the tiers of the picture. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { backupStore } from "../../catalog/components/backup.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { roleNamed } from "../../catalog/milvus/roles.ts";
@@ -40,7 +39,7 @@ const purposes: Readonly<Record<Dependency["kind"], string>> = {
 
 export function tiersOf(deployment: Deployment): Tiers {
   const { components, dependencies } = deployment;
-  const tiers = groupBy(components, (component) => {
+  const tiers = Map.groupBy(components, (component) => {
     if (component.hostOnly) return "monitor";
     if (!isMilvus(component))
       return dependencies.some(({ product }) => product === component.product)

@@ -1,6 +1,6 @@
 /** Finds the Milvus cluster among the workloads of any format. Readers only translate their format to workloads. */
 
-import { groupBy, mostCommon, uniqueBy } from "../../../base/text/lists.ts";
+import { mostCommon, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { releaseOf } from "../../catalog/images.ts";
 import {
@@ -130,7 +130,9 @@ function clustersIn(workloads: readonly Workload[]): readonly (readonly Workload
   const hasNamesakes = uniqueBy(roles, ({ name }) => name).length < roles.length;
   const clusterOf = (role: Workload) => (hasNamesakes && namespaceOf(role)) || "";
   const groups = [
-    ...groupBy(roles, (one) => (one.component === "standalone" ? one : clusterOf(one))).values(),
+    ...Map.groupBy(roles, (one) =>
+      one.component === "standalone" ? one : clusterOf(one),
+    ).values(),
   ];
   // cdc runs beside a standalone too. Among several clusters, its own is the one with the same variables.
   const homeOf = (cdc: Workload) =>

@@ -1,6 +1,5 @@
 /** Which of the named files make one deployment. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { isKustomization } from "../kubernetes/kustomize.ts";
 import type { YamlFile } from "../node.ts";
@@ -57,7 +56,7 @@ export async function unitsOf(
   );
   const units: Unit[] = [];
   const taken = new Set<YamlFile>();
-  for (const group of groupBy(
+  for (const group of Map.groupBy(
     single,
     ({ entry, file }) => `${entry?.name} ${folderOf(file.source)}`,
   ).values()) {

@@ -2,7 +2,6 @@
  * Finds the variants of a deployment. A variant is a file that amends the cluster of another one in its folder, as
  * docker-compose.prod.yml does with a second `-f`. The two files together are a deployment of their own.
  */
-import { groupBy } from "../../../base/text/lists.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { YamlFile } from "../node.ts";
 import { readFiles } from "../read.ts";
@@ -18,7 +17,7 @@ export function withVariants(
   results: readonly FoundDeployment[],
   search: Search,
 ): readonly FoundDeployment[] {
-  const byFolder = groupBy(results, ({ sources }) => folderOf(sources[0]));
+  const byFolder = Map.groupBy(results, ({ sources }) => folderOf(sources[0]));
 
   return results.map((result) => {
     const { reading, view, sources } = result;

@@ -1,6 +1,5 @@
 /** Kubernetes objects in files: finds them, and reads those that are no workloads. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { productOf } from "../../catalog/products.ts";
 import { ownerKey } from "../../model/owner-mark.ts";
@@ -26,7 +25,7 @@ export function objectsIn(files: readonly YamlFile[]): readonly YamlNode[] {
 }
 
 const byKind = once((objects: readonly YamlNode[]) =>
-  groupBy(objects, (one) => textAt(one, "kind")),
+  Map.groupBy(objects, (one) => textAt(one, "kind")),
 );
 
 export function ofKind(objects: readonly YamlNode[], kind: string): readonly YamlNode[] {

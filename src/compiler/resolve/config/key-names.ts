@@ -3,7 +3,6 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { nearestFix } from "../../../base/diagnostics/define.ts";
 import { resembling, type Suggestion, suggest } from "../../../base/diagnostics/suggest.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { type Span, spanInFile } from "../../../base/text/source.ts";
 import type { Bound } from "../../bind/bound.ts";
 import { describeKeysWith } from "../../bind/dictionary/milvus-keys.ts";
@@ -148,11 +147,11 @@ function keyIndex(line: string): KeyIndex {
   const names = keyNames(line);
   const index = {
     sections: new Set<string>(),
-    bySection: groupBy(
+    bySection: Map.groupBy(
       names.map((name) => name.split(".")),
       ([section]) => section as string,
     ),
-    byLastPart: groupBy(names, lastPart),
+    byLastPart: Map.groupBy(names, lastPart),
   };
   indexByLine.set(line, index);
   for (const name of names)

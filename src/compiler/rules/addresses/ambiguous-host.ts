@@ -1,4 +1,4 @@
-import { groupBy, listed, uniqueBy } from "../../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { get } from "../../read/node.ts";
 import {
@@ -85,7 +85,7 @@ export const ambiguousHost = defineFileRule({
         });
 
     const open = unproven.filter((dial) => dial.store && isUsualName(dial.host) && foreignTo(dial));
-    for (const dials of groupBy(open, ({ caller }) => caller).values()) {
+    for (const dials of Map.groupBy(open, ({ caller }) => caller).values()) {
       const first = dials[0] as Dial;
       const network = foreignTo(first) as Network;
       report("open", {

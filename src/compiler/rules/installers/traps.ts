@@ -1,7 +1,6 @@
 /** Rules about Helm values and the operator's resource are tables of traps. This file runs such a table. */
 
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { isDataField } from "../../catalog/charts/data-fields.ts";
@@ -75,7 +74,7 @@ export function reportTraps(traps: readonly Trap[], context: ViewContext<typeof 
         }),
       );
     // The same mistake in several roles is one finding.
-    for (const [first, ...more] of groupBy(hits, ({ problem }) => problem).values()) {
+    for (const [first, ...more] of Map.groupBy(hits, ({ problem }) => problem).values()) {
       if (first === undefined) continue;
       const { at, help, dataWarning, ...params } = first;
       const see = more.slice(0, 5).map((one) => ({ span: one.at, message: "and here" }));

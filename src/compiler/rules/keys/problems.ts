@@ -1,6 +1,5 @@
 /** Demands on values that their types do not express, and the means to write them as rows of a table. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { type Entry, textAt, type YamlNode } from "../../read/node.ts";
 import { isVariable, type Placed, type Typed } from "./fields.ts";
 import { collect, stepsOf } from "./nodes-at.ts";
@@ -56,7 +55,7 @@ export function repeats(
   found: readonly Entry[],
   groupKeyOf: (node: YamlNode) => string | undefined = textAt,
 ): readonly Entry[] {
-  const groups = groupBy(found, ([, node]) => groupKeyOf(node) || node);
+  const groups = Map.groupBy(found, ([, node]) => groupKeyOf(node) || node);
   return [...groups.values()].flatMap((same) => same.slice(1));
 }
 
@@ -65,7 +64,7 @@ export function between(least: number, most: number): { test(text: string): bool
 }
 
 export function problemsOf(maps: readonly Typed[], demands: readonly Demand[]): readonly Problem[] {
-  const byType = groupBy(maps, ({ type }) => type);
+  const byType = Map.groupBy(maps, ({ type }) => type);
   const problems: Problem[] = [];
   for (const demand of demands)
     for (const path of demand.paths.split(/\s+/)) {

@@ -1,5 +1,4 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { namespaceOfHost } from "../../model/hosts.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { comparePlacements, type Placement, placementOf } from "../../model/placement.ts";
@@ -39,7 +38,7 @@ export const unexposedStore = defineWorkspaceRule({
         .filter(isKubernetes)
         .map((target) => tenantOf(cluster, target)),
     );
-    const byNamespace = groupBy(tenants, ({ namespace }) => namespace);
+    const byNamespace = Map.groupBy(tenants, ({ namespace }) => namespace);
 
     for (const caller of tenants)
       for (const { name, addresses } of caller.cluster.deployment.externals) {

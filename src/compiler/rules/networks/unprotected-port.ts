@@ -1,4 +1,4 @@
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { clientProtectionOf } from "../../catalog/listeners.ts";
 import { managementSwitchOf } from "../../catalog/version.ts";
@@ -56,7 +56,9 @@ export const unprotectedPort = defineRule({
     const { deployment, written, tables, report } = context;
     for (const table of tables()) {
       const subject = { deployment, written, table };
-      const byCause = groupBy(findExposures(subject), ({ row }) => placeOfRow(context, table, row));
+      const byCause = Map.groupBy(findExposures(subject), ({ row }) =>
+        placeOfRow(context, table, row),
+      );
 
       for (const [at, exposures] of byCause) {
         const { row, listener } = exposures[0] as Exposure;

@@ -28,7 +28,7 @@ export function findCycles(steps: readonly Step[]): readonly (readonly Step[])[]
 }
 
 function keepEndless(steps: readonly Step[]): readonly Step[] {
-  for (let open = steps; ; ) {
+  for (let open = steps; ;) {
     const unready = new Set(open.map(({ waiter }) => waiter));
     const unstarted = new Set(
       open.flatMap((step) => (step.origin === "milvus" ? [] : step.waiter)),

@@ -1,5 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { compareDockerHosts, isDockerConflictCertain } from "../../model/placement.ts";
 import { type DataSource, dataPlacesOf, dataSettingsOf } from "../../model/target-settings.ts";
@@ -97,7 +97,7 @@ export const sharedDataFolder = defineWorkspaceRule({
           .map(placeOf)
           .filter(({ kind, source }) => kind !== "none" && source.kind !== "unknown"),
       );
-      const places = groupBy(disks, ({ source, below, kind, hasDevice, backing }) =>
+      const places = Map.groupBy(disks, ({ source, below, kind, hasDevice, backing }) =>
         [kind === "volume" && hasDevice ? backing : currentText(source), below]
           .filter(Boolean)
           .join("/"),

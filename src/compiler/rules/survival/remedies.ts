@@ -1,7 +1,7 @@
 /** Finds the smallest edit that removes a counterexample, by trying edits on the model. */
 
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { counted, groupBy } from "../../../base/text/lists.ts";
+import { counted } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
@@ -71,7 +71,7 @@ export function writing(statements: readonly Statement[]): Remedy {
 
 /** Returns the statements on one line. Those with the same head share a block. */
 export function printStatements(statements: readonly Statement[]): string {
-  const byHead = groupBy(statements, ([outer]) => outer?.[0]);
+  const byHead = Map.groupBy(statements, ([outer]) => outer?.[0]);
   const blocks = [...byHead.values()].map((same) => {
     const outers = same.flatMap((statement) => statement.slice(0, 1));
     const withArguments = outers.filter(([, rest]) => rest !== undefined);

@@ -2,7 +2,6 @@
 
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../catalog/products.ts";
 import { hasLogInObjects } from "../../catalog/stores/woodpecker-log.ts";
@@ -23,7 +22,7 @@ export function adviseStorage(
   const items = (clusterAt(name)?.entries ?? [])
     .filter((entry) => entry.name.text === "storage")
     .flatMap((entry) => entry.items);
-  const itemsByStore = groupBy(items, ({ values }) => values[0]?.text.text ?? "");
+  const itemsByStore = Map.groupBy(items, ({ values }) => values[0]?.text.text ?? "");
 
   const stores = new Set([...itemsByStore.keys(), ...changes.map(({ replaces }) => replaces)]);
   const line = [...stores].map((store) =>

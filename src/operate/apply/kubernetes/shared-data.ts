@@ -1,7 +1,7 @@
 /** Finds another Milvus that has this cluster's data. It reads workloads, so any installer counts. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { isSameStore, shownStore } from "../../../review/changes/stores.ts";
 import { reader as operatorReader } from "../../../review/readers/operator/reader.ts";
@@ -66,7 +66,7 @@ export async function checkSharedData({ view }: Built, namespace: Namespace): Pr
     namespace,
     listings.flatMap(({ objects }) => objects),
   );
-  const gaps = groupBy(
+  const gaps = Map.groupBy(
     listings.flatMap(({ gap }) => gap ?? []),
     ({ why }) => why,
   );
@@ -133,7 +133,7 @@ function readClusters(objects: readonly KubeObject[]): readonly Cluster[] {
   const nameCluster = ({ kind, metadata: { namespace, name, labels } }: KubeObject): string =>
     `${namespace}/${kind === "Milvus" ? name : (labels?.[instanceLabel] ?? name)}`;
 
-  return [...groupBy(objects.filter(isMilvus), nameCluster)].map(([name, parts]) => {
+  return [...Map.groupBy(objects.filter(isMilvus), nameCluster)].map(([name, parts]) => {
     const roles = parts.filter(readRole);
     const [role] = roles;
     if (role === undefined)

@@ -78,7 +78,7 @@ async function converse(cluster: Cluster, script: RunningScript, tasks: Tasks): 
     else output.print(`${line}\n`);
   };
 
-  for (let reading = script.readLine(); ; ) {
+  for (let reading = script.readLine(); ;) {
     const isWatching = tasks.isStarting && error === undefined;
     const pause = isWatching ? [environment.machine.wait(pollSeconds).then(() => null)] : [];
     const line = await Promise.race([reading, ...pause]);

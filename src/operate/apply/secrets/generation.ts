@@ -1,7 +1,6 @@
 /** Plans the creation of the secrets that the program calls `generated`. Each is created only once. */
 
 import { createPassword } from "../../../base/host/crypto.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed, Refusal } from "../installer.ts";
@@ -30,7 +29,7 @@ export function planGeneration(
 }
 
 function groupKeys(keys: readonly SecretKey[]): readonly (readonly [string, readonly string[]])[] {
-  return [...groupBy(keys, ({ secret }) => secret)].map(([secret, own]) => [
+  return [...Map.groupBy(keys, ({ secret }) => secret)].map(([secret, own]) => [
     secret,
     own.map(({ key }) => key),
   ]);

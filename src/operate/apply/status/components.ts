@@ -1,6 +1,6 @@
 /** Defines what `status` and `logs` read from a cluster, whichever target has installed it. */
 
-import { compareText, groupBy } from "../../../base/text/lists.ts";
+import { compareText } from "../../../base/text/lists.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Container } from "../../doctor/observations.ts";
@@ -70,7 +70,7 @@ export function listComponents(workloads: readonly Workload[], now: number): rea
   const rankOf = (component: Component): number =>
     component.role === "milvus" ? 0 : isStore(component) ? 1 : 2;
 
-  return [...groupBy(workloads, ({ component }) => component)]
+  return [...Map.groupBy(workloads, ({ component }) => component)]
     .map(([name, parts]) => joinWorkloads(name, parts, now))
     .sort((one, other) => rankOf(one) - rankOf(other) || compareText(one.name, other.name));
 }

@@ -1,6 +1,5 @@
 /** Reads the containers of a Compose project for `status` and `logs`. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
 import { addressOf } from "../../doctor/evidence/address.ts";
 import type { Container } from "../../doctor/observations.ts";
@@ -37,7 +36,7 @@ export async function readProjectComponents(project: Project): Promise<Running> 
   const origin = containers.find((container) => identityOf(container).role === "milvus")?.folder;
   const isOwnFolder = origin === undefined || machine.realPath(origin) === ownFolder;
 
-  const services = groupBy(containers, ({ service }) => service);
+  const services = Map.groupBy(containers, ({ service }) => service);
   return {
     components: listComponents([...services.values()].flatMap(toWorkload), now),
     address: addressOf(system),

@@ -1,7 +1,7 @@
 /** The two halves of a plan: what changes, each once and with its sign, and what that does to the cluster. */
 
 import { type PrettyStyle, paint, type Tone } from "../../../base/diagnostics/render/style.ts";
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { stableVersion } from "../../../compiler/catalog/version.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { Sign } from "../fields.ts";
@@ -23,16 +23,16 @@ export function renderChanges(
   if (fields.length === 0) return created.map((component) => signed(style, "+", component));
 
   const version = difference.after?.resolved?.deployment.milvusVersion ?? stableVersion;
-  const all = [...groupBy(fields, ({ object }) => object).values()].flatMap((own) =>
+  const all = [...Map.groupBy(fields, ({ object }) => object).values()].flatMap((own) =>
     wordFields(own, version),
   );
   // Without another change, a side effect is the only reason for the steps.
   const causes = all.filter(({ isSideEffect }) => !isSideEffect);
-  const byObject = groupBy(
+  const byObject = Map.groupBy(
     causes.length + removed.length > 0 ? causes : all,
     ({ object }) => object,
   );
-  const alike = groupBy([...byObject], ([object, own]) =>
+  const alike = Map.groupBy([...byObject], ([object, own]) =>
     JSON.stringify([object === undefined, own.map((field) => field.sign + printWords(field))]),
   );
 

@@ -1,7 +1,6 @@
 /** Decides for each application whether it can use Milvus, by its variables, its networks and its log. */
 
 import { fillMessage } from "../../../base/diagnostics/define.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { type ClientErrorKind, clientErrors } from "../../../compiler/catalog/clients/errors.ts";
 import { findClientError } from "../../../compiler/catalog/clients/match.ts";
@@ -78,7 +77,7 @@ export const judgeApplications = once((system: System): readonly Judgement[] => 
     })
     .sort((one, other) => weightOf(other) - weightOf(one));
 
-  const replicas = groupBy(judgements, ({ client }) => client.application.name);
+  const replicas = Map.groupBy(judgements, ({ client }) => client.application.name);
   return [...replicas.values()].flatMap(([worst]) => worst ?? []);
 });
 

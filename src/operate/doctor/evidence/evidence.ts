@@ -1,6 +1,6 @@
 /** Finds signatures in logs, tells the present from the past, and words what was seen. */
 
-import { counted, groupBy, listed } from "../../../base/text/lists.ts";
+import { counted, listed } from "../../../base/text/lists.ts";
 import { type Signature, signatures } from "../../../compiler/catalog/signatures.ts";
 import { isFailure } from "../logs.ts";
 import type { Container, LogEntry } from "../observations.ts";
@@ -117,7 +117,7 @@ export function isCurrent({ last }: LogEntry, member: Member, system: System): b
 
 /** Who logged it how often, and the latest line itself. */
 export function describe(found: readonly Sighting[], system: System): readonly string[] {
-  const [same] = [...groupBy(found, ({ signature }) => signature).values()];
+  const [same] = [...Map.groupBy(found, ({ signature }) => signature).values()];
   if (same === undefined) return [];
   const latest = same.reduce((one, other) => (other.entry.last > one.entry.last ? other : one));
   const count = same.reduce((sum, { entry }) => sum + entry.count, 0);

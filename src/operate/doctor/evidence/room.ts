@@ -1,6 +1,5 @@
 /** Says how full each node is that holds loaded data. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { hasMetric } from "../../../compiler/catalog/milvus/exported-metrics.ts";
 import {
   crowdedRoles,
@@ -129,7 +128,7 @@ export function findIrreplaceableNode(room: readonly Room[]): string | undefined
     return { name, group, used: memory.used, free: Math.max(0, usable - memory.used) };
   });
 
-  return [...groupBy(nodes, ({ group }) => group).values()]
+  return [...Map.groupBy(nodes, ({ group }) => group).values()]
     .filter((peers) => peers.length > 1)
     .flatMap((peers) => {
       const free = peers.reduce((sum, peer) => sum + peer.free, 0);

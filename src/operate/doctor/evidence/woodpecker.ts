@@ -1,5 +1,4 @@
 /** Whether Woodpecker keeps its log in an object store whose members must not leave in turn. */
-import { groupBy } from "../../../base/text/lists.ts";
 import { hasLogInObjects } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { settingIn } from "../settings.ts";
 import { type Member, milvusOf, type System, storeOf } from "../system.ts";
@@ -10,7 +9,7 @@ export function unsafeLogMembersOf(system: System): readonly Member[] {
   if (store?.placement === "external" || !writesLogToObjects(system)) return [];
 
   const servers = system.members.filter(({ role }) => role === "objects");
-  const stores = groupBy(servers, ({ pod, service }) => (pod ? service : "containers"));
+  const stores = Map.groupBy(servers, ({ pod, service }) => (pod ? service : "containers"));
   return [...stores].flatMap(([name, members]) => {
     const owner = system.objects?.workloads.find((workload) => workload.name === name);
     const hasSeveral = owner

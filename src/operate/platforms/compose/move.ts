@@ -1,6 +1,6 @@
 /** Decides what a change of a Compose project must copy, and whether one run of commands can do that. */
 
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -148,7 +148,7 @@ function adviseNewKeys(view: ClusterView, rebound: readonly Mounted[]): Step {
   const newKeyOf = (volume: Mounted) => `"${keyOf(volume)}${isRebound(volume) ? "-new" : ""}"`;
 
   // `data` takes one key for each volume of a component.
-  const settings = [...groupBy(mountsOf(view), ({ workload }) => workload.component)]
+  const settings = [...Map.groupBy(mountsOf(view), ({ workload }) => workload.component)]
     .filter(([, volumes]) => volumes.some(isRebound))
     .map(([component, volumes]) => {
       const ofData = volumes.filter((volume) => keyOf(volume)?.startsWith("log-files") === false);

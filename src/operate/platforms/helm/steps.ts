@@ -1,6 +1,5 @@
 /** What `helm upgrade` alone gets wrong: the count of a role that gets a range, and the patches of the header. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
@@ -94,7 +93,7 @@ export function changedPatches(
     .filter(({ component }) =>
       chartDeployments(after, component).some((name) => patched.includes(name)),
     );
-  const commands = [...groupBy([...added, ...undone], ({ json }) => json)].map(
+  const commands = [...Map.groupBy([...added, ...undone], ({ json }) => json)].map(
     ([json, all]) =>
       `${kubectl(after)} patch deployment ${all.map(({ deployment }) => deployment).join(" ")} -p '${json}'`,
   );

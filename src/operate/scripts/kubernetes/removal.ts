@@ -2,7 +2,7 @@
  * The commands that `build` and `diff` print for a removed cluster. These never see the cluster, so each command proves
  * for itself what is ours. test/oracles/apply/ownership.ts holds them and `destroy` to one table of cases.
  */
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
 import { ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
@@ -98,7 +98,7 @@ export function deleteOwnObjects(view: View, objects: readonly ObjectName[]): Co
     // Most objects beside the operator's resource have no label for the instance.
     ...(view.target === "operator" ? ["milvusc,,"] : []),
   ];
-  const kinds = [...groupBy(objects, ({ kind }) => kind).values()];
+  const kinds = [...Map.groupBy(objects, ({ kind }) => kind).values()];
   return [
     "delete_own() { for one; do",
     `  proof=$(${kubectl(view)} get "$one" --ignore-not-found -o jsonpath='${fields}')`,
@@ -120,7 +120,7 @@ export function readMounts(view: View): string {
 
 /** Returns commands that delete the PVCs which the files create, if they have our label and nothing mounts them. */
 export function deleteOwnClaims(view: View): Commands {
-  const claims = [...groupBy(listCreatedClaims(view), ({ instance }) => instance)];
+  const claims = [...Map.groupBy(listCreatedClaims(view), ({ instance }) => instance)];
   if (claims.length === 0) return [];
 
   const fields = `{range .items[*]}{.metadata.name},${labelPath("instance")},{.metadata.labels.release}{"\\n"}{end}`;

@@ -219,7 +219,7 @@ export function clusterAndParents(
   const programs = sources.filter((source) => source.name === "-" || /\.mvs$/.test(source.name));
   const all = programs.flatMap((source) => documentOf(source).clusters);
   const family: ast.Cluster[] = [];
-  for (let next: string | undefined = name; next !== undefined; ) {
+  for (let next: string | undefined = name; next !== undefined;) {
     const found = all.find((one) => one.name?.text === next);
     if (found === undefined || family.includes(found)) break;
     family.push(found);

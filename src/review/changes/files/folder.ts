@@ -3,7 +3,6 @@
  * that names its program, cluster, target and path. Hand-written files are grouped by their content.
  */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import {
@@ -67,7 +66,7 @@ function emittedDeployments(
 ): readonly Snapshot[] {
   const keyOf = (file: FolderFile) =>
     `${subfolderOf(file)} ${stampOf(file)?.target} ${stampOf(file)?.cluster}`;
-  return [...groupBy(files, keyOf).values()].flatMap((group) => {
+  return [...Map.groupBy(files, keyOf).values()].flatMap((group) => {
     const entry = baseFolder.entries.find(
       ({ name }) => name === stampOf(group[0] as FolderFile)?.target,
     );
@@ -92,7 +91,7 @@ export const snapshotsIn = once(async (baseFolder: YamlFolder): Promise<readonly
   const originals = isExplicitFileList ? [] : originalsIn(baseFolder);
   const emitted = originals.length > 0 ? originals : emittedDeployments(baseFolder, files);
   if (emitted.length > 0) return emitted;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     files.filter((file) => !isDataCheck(file)),
     subfolderOf,
   );
@@ -277,7 +276,7 @@ export async function predecessors(
   if (baseFolder.files.some(stampOf)) return [...replaced, ...elsewhere];
   // Earlier output that has lost its stamps, for example to a formatter, is known only by its file names.
   const found: Snapshot[] = [];
-  for (const [target, [output]] of groupBy(outputs, (one) => one.target))
+  for (const [target, [output]] of Map.groupBy(outputs, (one) => one.target))
     for (const folder of new Set(baseFolder.files.map(subfolderOf))) {
       const top = folder.split("/")[0] ?? "";
       if (output === undefined || !isNotReplaced(folder, target) || skipped.includes(top)) continue;

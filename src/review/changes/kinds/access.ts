@@ -1,7 +1,7 @@
 /** Finds who gains and who loses access to the cluster, and where the cluster may newly or no longer connect to. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { roleNames } from "../../../compiler/catalog/products.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
@@ -46,7 +46,7 @@ function findAccessChanges(
   isWanted: (grant: ExtraGrant) => boolean,
 ): readonly FoundChange[] {
   const grants = compareAccess(comparison)[verb].filter(isWanted);
-  const groups = groupBy(
+  const groups = Map.groupBy(
     grants,
     (grant) => `${grant.direction} ${describeOthers(grant, verb)} ${grant.ports}`,
   );
@@ -83,7 +83,7 @@ function opensAccess({ direction, peer, key }: ExtraGrant, comparison: Compariso
 }
 
 function describeSubjects(grants: readonly ExtraGrant[]): string {
-  const phrases = [...groupBy(grants, ({ way }) => way)].map(([way, own]) =>
+  const phrases = [...Map.groupBy(grants, ({ way }) => way)].map(([way, own]) =>
     `${quoteObject(own.map(({ subject }) => subject).join(", "))} ${way}`.trim(),
   );
   return listed(phrases);

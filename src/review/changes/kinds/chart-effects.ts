@@ -1,5 +1,5 @@
 /** Finds the edits of Helm values that replace no pod, and those whose effect is unknown. */
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import type { ChartEdit } from "../chart/edits.ts";
 import { podOf, splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
@@ -63,7 +63,7 @@ export function findUpdatedObjects({
       components.length > 0 ? kinds.join() === "ConfigMap" : kinds.length > 0,
     );
 
-  return [...groupBy(updates, ({ kinds }) => listed(kinds))].map(([kinds, group]) => ({
+  return [...Map.groupBy(updates, ({ kinds }) => listed(kinds))].map(([kinds, group]) => ({
     object: listKeys(group.map(({ edit }) => edit)),
     message: `changing ${listKeys(group.map(({ edit }) => edit))} will make Helm update the ${kinds}`,
     why:

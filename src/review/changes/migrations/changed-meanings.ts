@@ -1,7 +1,6 @@
 /** The table of defaults whose change would harm an existing cluster, and the error that lists their pins. */
 import { diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { findLine, isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { printPath } from "../../../compiler/syntax/edit.ts";
@@ -85,7 +84,7 @@ export function changedMeaningError(
 
 /** Pins for the same block are printed as one statement. */
 function printStatements(pins: readonly Pin[]): readonly string[] {
-  return [...groupBy(pins, ({ path }) => path[0]?.[0] ?? "")].map(([words, own]) => {
+  return [...Map.groupBy(pins, ({ path }) => path[0]?.[0] ?? "")].map(([words, own]) => {
     const rest = own[0]?.path[0]?.[1] ?? "";
     const inner = own.flatMap(({ path }) => (path.length > 1 ? printPath(path.slice(1)) : []));
     return `\`${printPath([[words, rest]])}${inner.length > 0 ? ` { ${inner.join("; ")} }` : ""}\``;

@@ -1,6 +1,5 @@
 /** Finds the pins for a cluster that milvusc 0.1 has built. Their values are read from the old files. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { formatBytes, formatCpu } from "../../../compiler/model/quantity.ts";
 import { totalBytes } from "../../../compiler/model/queries.ts";
@@ -94,24 +93,27 @@ interface SizedStatement {
 
 function sizedStatementsOf(subject: MigratedCluster): readonly SizedStatement[] {
   const { old, deployment, written } = subject;
-  return [...groupBy(deployment.components, ({ group }) => group)].map(([group, components]) => {
-    const isStore = deployment.dependencies.some(({ product }) => product === group);
-    const names = written.deployment.components.flatMap((one) =>
-      one.group === group ? one.name : [],
-    );
-    return {
-      statement: isStore ? `storage ${group}` : group,
-      components,
-      workloads: old.workloads.filter(
-        ({ product, component, isTask }) => !isTask && (isStore ? product : component) === group,
-      ),
-      isLeftToDefault: (...value) =>
-        names.every(
-          (name) =>
-            (written.origins.get(["components", name, ...value])?.kind ?? "default") === "default",
+  return [...Map.groupBy(deployment.components, ({ group }) => group)].map(
+    ([group, components]) => {
+      const isStore = deployment.dependencies.some(({ product }) => product === group);
+      const names = written.deployment.components.flatMap((one) =>
+        one.group === group ? one.name : [],
+      );
+      return {
+        statement: isStore ? `storage ${group}` : group,
+        components,
+        workloads: old.workloads.filter(
+          ({ product, component, isTask }) => !isTask && (isStore ? product : component) === group,
         ),
-    };
-  });
+        isLeftToDefault: (...value) =>
+          names.every(
+            (name) =>
+              (written.origins.get(["components", name, ...value])?.kind ?? "default") ===
+              "default",
+          ),
+      };
+    },
+  );
 }
 
 const gibibyte = 2 ** 30;

@@ -1,7 +1,7 @@
 /** Adds to the cluster files the pins that keep existing clusters as they are. pin.ts says what a pin is. */
 import type { Diagnostic, Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { changeSources } from "../../../base/diagnostics/fix.ts";
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { type SourceFile, spanOf } from "../../../base/text/source.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
@@ -82,7 +82,7 @@ export function migrate(
     changed: originals
       .map((before, index) => ({ before, after: sources[index] as SourceFile }))
       .filter(({ before, after }) => before.text !== after.text),
-    diagnostics: [...groupBy(pins, ({ written }) => written)].map(([written, own]) =>
+    diagnostics: [...Map.groupBy(pins, ({ written }) => written)].map(([written, own]) =>
       changedMeaningError(written, own),
     ),
   };

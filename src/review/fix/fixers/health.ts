@@ -1,5 +1,4 @@
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { etcdHealth } from "../../../compiler/catalog/components/etcd.ts";
 import {
   checkByRelease,
@@ -240,7 +239,7 @@ export const fixUnorderedStart: Fixer = (context) => {
     waitFor(role, server) !== undefined || !roles.some((other) => waitFor(other, server));
   const waits = roles.flatMap((role) => {
     const servers = late.filter((server) => needs(role, server));
-    const byLayer = groupBy(servers, (server) => layerForWait(view, role, server));
+    const byLayer = Map.groupBy(servers, (server) => layerForWait(view, role, server));
     const layers = new Set([...findMixedLists(view, role, servers), ...byLayer.keys()]);
     return [...layers].map((layer) => waitUntilHealthy(role, layer, byLayer.get(layer) ?? []));
   });

@@ -4,7 +4,7 @@
  */
 
 import type { Host } from "../../../base/host/host.ts";
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import { composeUp, printAction } from "../../../compiler/emit/steps.ts";
 import { overrideNames } from "../../../compiler/project/names.ts";
@@ -214,8 +214,10 @@ function moveCommands(
   { from, to }: FolderMove,
   used: readonly string[],
 ): string[] {
-  return [...groupBy(used, (path) => paths.dirname(paths.join(to, path)))].map(([parent, some]) => {
-    const sources = some.map((path) => pathWord(paths.join(from, path))).join(" ");
-    return `mkdir -p ${pathWord(parent)} && mv ${sources} ${pathWord(parent)}`;
-  });
+  return [...Map.groupBy(used, (path) => paths.dirname(paths.join(to, path)))].map(
+    ([parent, some]) => {
+      const sources = some.map((path) => pathWord(paths.join(from, path))).join(" ");
+      return `mkdir -p ${pathWord(parent)} && mv ${sources} ${pathWord(parent)}`;
+    },
+  );
 }

@@ -1,7 +1,6 @@
 /** Completes the exact statements to a program: the own values, what it omits, and the findings that it accepts. */
 
 import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { check, resolve } from "../../../compiler/compile.ts";
 import type { Yaml } from "../../../compiler/emit/artifact.ts";
@@ -83,7 +82,7 @@ export function completeProgram(exact: Statement, plan: ProgramPlan): Program {
 
 /** An `omit` says only what is not deployed, so a comment says what is. */
 function omitStatements(omits: readonly Omission[], own: ValueMap): Statement[] {
-  const groups = groupBy(omits, ({ path }) =>
+  const groups = Map.groupBy(omits, ({ path }) =>
     valueAt(own, path) === undefined
       ? "Left out, because your files don't set this. The chart's or the operator's default applies."
       : "Left out, so that your own value applies.",

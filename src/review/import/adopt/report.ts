@@ -1,7 +1,7 @@
 /** The report of an import that changes nothing. It names keys and lines, and never a value that may be a password. */
 
 import { placeAt } from "../../../base/text/lines.ts";
-import { counted, groupBy } from "../../../base/text/lists.ts";
+import { counted } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { printYaml } from "../../../compiler/emit/yaml.ts";
 import {
@@ -148,7 +148,7 @@ const mostKeys = 12;
 
 /** Shortens the keys until they fit on a few lines. */
 function ownKeys(own: ValueMap, depth = 8): string[] {
-  const sections = [...groupBy(valueEntries(own), ([path]) => keyText(path.slice(0, depth)))];
+  const sections = [...Map.groupBy(valueEntries(own), ([path]) => keyText(path.slice(0, depth)))];
   if (sections.length > mostKeys && depth > 1) return ownKeys(own, depth - 1);
   return rows(sections.map(([key, { length }]) => (length > 1 ? `${key} (${length})` : key)));
 }

@@ -1,6 +1,6 @@
 /** Writes `group` statements for nodes that name their resource group. */
 
-import { compareText, groupBy } from "../../../base/text/lists.ts";
+import { compareText } from "../../../base/text/lists.ts";
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
 import { valuesByKey } from "../../../compiler/catalog/data-names.ts";
 import {
@@ -65,7 +65,9 @@ export function nestedInGroups(view: View, roles: readonly Statement[]): Stateme
   const groupOf = ({ keyword }: Statement): string =>
     keyword.slice(withoutGroup(keyword).length + 1);
   const loaded = resolvedOf(loadDefault(view, "load"))?.split(",") ?? [];
-  const groups = [...groupBy(roles.filter(groupOf), groupOf)].sort(([a], [b]) => compareText(a, b));
+  const groups = [...Map.groupBy(roles.filter(groupOf), groupOf)].sort(([a], [b]) =>
+    compareText(a, b),
+  );
   return [
     ...roles.filter((one) => !groupOf(one)),
     ...groups.map(([name, members]) => {

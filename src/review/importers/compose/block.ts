@@ -1,7 +1,6 @@
 /** `target compose { … }` for an imported file: project, data, networks and host names. */
 
 import { isReservedLabel } from "../../../../targets/compose/names.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
@@ -80,7 +79,7 @@ function networks(draft: Draft, services: readonly Workload[]): Maybe[] {
   const uses = services.flatMap((service) =>
     service.networks.map((network) => ({ service, network })),
   );
-  return [...groupBy(uses, ({ network }) => network.key)].map(([key, users]) => {
+  return [...Map.groupBy(uses, ({ network }) => network.key)].map(([key, users]) => {
     const network = users[0]?.network as Network;
     const node = get(root, "networks", key);
 

@@ -1,6 +1,5 @@
 /** Reads a Deployment, StatefulSet, Job or Pod, with the Services that lead to it. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { plainWorkload } from "../../../compiler/read/cluster/cluster.ts";
@@ -125,7 +124,7 @@ function sharedNetwork(template: YamlNode): Workload["networks"] {
 
 /** By the last label of the selector, so that no pod is compared with all Services. */
 const servicesByLabel = once((objects: readonly YamlNode[]) =>
-  groupBy(ofKind(objects, "Service"), (one) =>
+  Map.groupBy(ofKind(objects, "Service"), (one) =>
     entriesAt(one, "spec", "selector").map(labelText).at(-1),
   ),
 );

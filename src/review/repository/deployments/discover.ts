@@ -4,7 +4,6 @@
  */
 
 import type { Files } from "../../../base/host/host.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
@@ -176,7 +175,7 @@ function joinRoles(
       (text) => text.match(/(?<=\brun["',\s-]{1,40})(?:proxy|\w+(?:node|coord))\b/g) ?? [],
     );
   const found = folders.filter(({ candidates }) => candidates.length > 0);
-  const byParent = groupBy(found, (one) =>
+  const byParent = Map.groupBy(found, (one) =>
     rolesOf(one).length > 0 ? host.paths.resolve(one.path, "..") : one,
   );
   return [...byParent.values()].flatMap((siblings) => {

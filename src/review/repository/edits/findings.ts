@@ -5,7 +5,7 @@
  */
 
 import { uniqueNotices } from "../../../base/diagnostics/notice.ts";
-import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { worstRank } from "../../changes/compare.ts";
 import { unexplainedCode } from "../../changes/diagnostics.ts";
 import type { Difference } from "../../changes/difference.ts";
@@ -110,7 +110,7 @@ function unexplainedOf(
         ? one.difference.rank === "data"
         : hasUnknownData(one.difference) && changedFilesOf(one).includes(file),
     );
-  return [...groupBy(openEditsOf(deployment, renders), ({ file }) => file)]
+  return [...Map.groupBy(openEditsOf(deployment, renders), ({ file }) => file)]
     .filter(([file]) => !isReported(file))
     .flatMap(([, edits]) => uniqueBy(edits, ({ at }) => at.start).slice(0, mostKeys))
     .map((edit) =>

@@ -5,7 +5,6 @@
  */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { groupBy } from "../../../base/text/lists.ts";
 import { asDeleted, type Difference, newClusterNote } from "../../changes/difference.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import { chartInputs } from "../inputs/charts.ts";
@@ -39,7 +38,7 @@ export function withTemplatedDeployments(
       ...parts.flatMap(({ sides }) => sides[index].subjects),
       ...searched.map((path) => templateSubject(tree, path)),
     ];
-    const byMain = groupBy(subjects, (subject) => chartOf(subject) ?? subject.main);
+    const byMain = Map.groupBy(subjects, (subject) => chartOf(subject) ?? subject.main);
     return new Map(
       [...byMain].map(([main, own]) => [
         tree.idOf(main),

@@ -7,7 +7,6 @@
  * rest of the deployment does with the value. `once` caches a result for each argument.
  */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { leavesIn } from "../../../compiler/read/leaves.ts";
 import { maxWeight, minWeight, selectsNode } from "../../changes/harmless.ts";
@@ -37,7 +36,7 @@ const hasHostPath = once((side: DeploymentSide): boolean =>
 
 /** By the name of each variable, the entries that use it: as `{{ .Values.name }}`, `${name}`, `$(NAME)` or `$NAME`. */
 const usersIn = once((side: DeploymentSide) =>
-  groupBy(
+  Map.groupBy(
     entriesIn(side).flatMap((user) =>
       [
         ...new Set([

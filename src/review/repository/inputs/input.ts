@@ -129,7 +129,7 @@ export function weighObject(object: YamlNode, runsMilvus = false): Weigh {
 export function patternOf(path: string): RegExp {
   const parts = path.split(/(\*\*\/?|\*|\{\{.*?\}\}|\$\{.*?\})/);
   const sources = parts.map((part, index) => {
-    if (index % 2 === 0) return part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+    if (index % 2 === 0) return RegExp.escape(part);
     return part === "*" ? "[^/]*" : ".*";
   });
   // Each wildcard multiplies the time of a failing match, so with more than four only the start is compared.

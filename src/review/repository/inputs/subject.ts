@@ -1,6 +1,5 @@
 /** Defines the subject: the old or the new version of one deployment, whose inputs (see input.ts) are searched. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
 import { isKustomization } from "../../../compiler/read/kubernetes/kustomize.ts";
@@ -118,7 +117,7 @@ function outputsOf(tree: Tree, snapshot: Snapshot, program: ProgramSubject): rea
     references: nodes.flatMap(referencesIn),
   });
   const generated = snapshot.files.flatMap((file) => ("documents" in file ? file.documents : []));
-  const folders = groupBy(others, ({ path }) => tree.paths.dirname(path));
+  const folders = Map.groupBy(others, ({ path }) => tree.paths.dirname(path));
   return [
     subjectOf(own, baseFolder ? generated : []),
     ...[...folders.values()].map((files) => {

@@ -1,6 +1,5 @@
 /** Weighs (see input.ts) a template's variables by the keys that use them, and its conditions by the keys inside. */
 
-import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import type { Leaf } from "../../../compiler/read/leaves.ts";
@@ -32,9 +31,9 @@ export function usesIn(entries: readonly (Leaf & { readonly weight: Weight })[])
 
 /** Returns a function that weighs the keys of a file that defines the variables, such as values.yaml. */
 export function weighByUse(uses: Uses): (path: readonly string[]) => Weight | undefined {
-  const byFirstKey = groupBy([...uses], ([used]) => used.split(".")[0]);
+  const byFirstKey = Map.groupBy([...uses], ([used]) => used.split(".")[0]);
   // Inside `with` or `range`, a template names a key as `.key` or `$item.key`.
-  const byInnerKey = groupBy([...uses], ([used]) => used.replace(/^\w+\.(?=[^.]+$)/, ""));
+  const byInnerKey = Map.groupBy([...uses], ([used]) => used.replace(/^\w+\.(?=[^.]+$)/, ""));
   return (path) => {
     const name = `${path.join(".")}.`;
     const keys = name.split(".").slice(0, -1);

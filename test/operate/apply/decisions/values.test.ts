@@ -1,5 +1,5 @@
 /** The comparison of values that `diff`, `doctor` and `apply` share, and its lines in a plan. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSame } from "../../../../src/compiler/read/fields.ts";
 import { changedFields, printField } from "../../../../src/operate/apply/fields.ts";
@@ -63,7 +63,7 @@ test("the rules of a network policy take one line", () => {
   ]);
 });
 
-test("two trees have a line exactly if they differ", () => {
+test("two trees have a line exactly if they differ", async () => {
   const { tree } = fc.letrec((tie) => ({
     tree: fc.oneof(
       { maxDepth: 3 },
@@ -79,7 +79,7 @@ test("two trees have a line exactly if they differ", () => {
   const property = fc.property(fc.oneof(fc.tuple(tree, tree), listAndPart), ([before, after]) => {
     expect(changedFields(before, after).length === 0).toBe(isSame(before, after));
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });
 
 test("no password is shown, also of a repeated variable or in a section that replaces a scalar", () => {

@@ -2,7 +2,7 @@
  * The model against the decisions of `apply` alone. test/oracles/lifetime runs it on the real tools.
  * Each target has a test file of its own, so that they run side by side.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSample, patience, runs } from "../../../generator/runs.ts";
 import { listFormerFaults, renderTally, runSequence, sequences } from "./sequences.ts";
@@ -14,7 +14,7 @@ export function testLifetime(target, count, createSite, events) {
   test(name, { timeout: 3 * patience.timeout }, async () => {
     const tally = new Map();
     const lengths = isSample ? [5] : [10];
-    const property = fc.asyncProperty(sequences(target, lengths), async (sequence) => {
+    const property = fc.property(sequences(target, lengths), async (sequence) => {
       const site = createSite();
       await runSequence(sequence, site, tally).catch((cause) => {
         throw new Error(site.lines.join("\n"), { cause });

@@ -2,7 +2,7 @@
  * The password of root in the life of a cluster. After each run, the stored password works, or the run says how to
  * set or reset it. No password changes unasked, and none is printed, passed as an argument, recorded or emitted.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { patience, runs } from "../../../generator/runs.ts";
 import { Milvus } from "../secrets/milvus.ts";
@@ -231,7 +231,7 @@ function createClaims({ kubernetes }) {
 test("no order of commands loses, leaks or changes the password of root", {
   timeout: 8 * patience.timeout,
 }, async () => {
-  const property = fc.asyncProperty(lives, async ({ target, steps }) => {
+  const property = fc.property(lives, async ({ target, steps }) => {
     const life = new Life(target);
     try {
       await life.apply();

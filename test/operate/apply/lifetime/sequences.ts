@@ -1,5 +1,5 @@
 /** Draws sequences of the commands, and runs them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isRunning, kinds } from "./commands.ts";
 import { Model } from "./model.ts";
 import type { Ability, Site } from "./site.ts";

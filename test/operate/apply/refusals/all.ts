@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../src/base/text/lists.ts";
 import { changeExamples } from "./changes.ts";
 import { dataExamples } from "./data.ts";
 import { outageExamples } from "./outages.ts";
@@ -7,7 +6,7 @@ import { prerequisiteExamples } from "./prerequisites.ts";
 import { procedureExamples } from "./procedures.ts";
 
 /** The examples of each code. */
-export const examples = groupBy(
+export const examples = Map.groupBy(
   [
     dataExamples,
     procedureExamples,

@@ -2,7 +2,7 @@
  * A fault or a second run at any request to Docker. No start may lack a row, each ending must tell whether Milvus runs, and
  * its advice must end with a running Milvus. `INTERRUPTIONS=100` tries more cases.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isSample } from "../../../generator/runs.ts";
 import { program, up } from "../machine.ts";
@@ -32,12 +32,13 @@ const draw = fc.record({
 });
 const numRuns = Number(process.env.INTERRUPTIONS ?? (isSample ? 2 : 3));
 
-describe.each(Object.keys(jobs))("%s", (name) => {
+describe.each(Object.keys(jobs))("%s", async (name) => {
   const [files, before, commands, rivals] = jobs[name];
   const seed = Object.keys(jobs).indexOf(name);
-  const cases = fc
-    .sample(draw, { seed, numRuns })
-    .map((one, at) => ({ ...one, kind: kinds[(at + numRuns * seed) % kinds.length] }));
+  const cases = (await fc.sample(draw, { seed, numRuns })).map((one, at) => ({
+    ...one,
+    kind: kinds[(at + numRuns * seed) % kinds.length],
+  }));
   let requests = 0;
 
   function prepared() {

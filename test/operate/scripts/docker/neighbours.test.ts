@@ -1,7 +1,7 @@
 /** With foreign containers that share our labels, no script on Compose stops, replaces or deletes one. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { machine as backupMachine, write } from "../backup/backup-machine.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
@@ -46,7 +46,7 @@ const jobs = {
   "an upgrade and its rollback": [plan, [plan.copy, plan.upgrade, plan.back, plan.clean]],
 };
 
-test.each(Object.entries(jobs))("%s", patience, (scenario, [files, commands]) => {
+test.each(Object.entries(jobs))("%s", patience, async (scenario, [files, commands]) => {
   const leavesThemAlone = fc.property(foreignContainers, (foreign) => {
     const host = machine(files);
     const ids = [
@@ -64,11 +64,11 @@ test.each(Object.entries(jobs))("%s", patience, (scenario, [files, commands]) =>
       expect(changed, host.log()).toEqual([]);
     }
   });
-  fc.assert(leavesThemAlone, runsOf(scenario));
+  await fc.assert(leavesThemAlone, runsOf(scenario));
 });
 
 test("a backup and a restore", patience, async () => {
-  const leavesThemAlone = fc.asyncProperty(foreignContainers, async (foreign) => {
+  const leavesThemAlone = fc.property(foreignContainers, async (foreign) => {
     const host = await backupMachine();
     const names = [
       ...[...foreign.inOverride, ...foreign.inOtherFile].map((name) => `shop-${name}-1`),

@@ -3,7 +3,7 @@
  * from the first while that still lives. At each moment a complete copy exists, and the advice ends with a running Milvus.
  * `INTERLEAVINGS=N` tries N seeds.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSample } from "../../../generator/runs.ts";
 import { fastEtcd, long, program, Team } from "./team.ts";
@@ -98,7 +98,9 @@ const count = Number(process.env.INTERLEAVINGS ?? (isSample ? 3 : 6));
 const seeds = Array.from({ length: count }, (_, seed) => [seed, ...pairs[seed % pairs.length]]);
 
 test.each(seeds)("seed %i: %s beside %s", long, async (seed, ...names) => {
-  const [schedule] = fc.sample(schedules, { seed, numRuns: 3, unbiased: true }).slice(-1);
+  const [schedule] = (
+    await fc.sample(schedules, { seed, numRuns: 3, plugins: [fc.unbiased()] })
+  ).slice(-1);
   const team = await Team.with();
   const runs = [];
   for (const name of names)

@@ -1,5 +1,5 @@
 /** With foreign objects that share our labels, no request of a script changes one. `Team.run` checks that after each. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { patience, runsOf } from "../neighbours.ts";
 import { foreignObjects } from "./neighbours.ts";
@@ -31,7 +31,7 @@ describe.each(Object.entries(installers))("%s", (installer, { block, install }) 
   function property(scenario, text, runScripts) {
     test(scenario, patience, async () => {
       const neighbours = foreignObjects((await install(text)).cluster);
-      const leavesThemAlone = fc.asyncProperty(neighbours, async (objects) => {
+      const leavesThemAlone = fc.property(neighbours, async (objects) => {
         const team = await install(text);
         team.neighbours.add(objects);
         await runScripts(team);

@@ -1,6 +1,6 @@
 /** Other people's objects that have the labels of the cluster `a`. No request of a script may change one. */
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { keyOf } from "./cluster.ts";
 
 const release = { "app.kubernetes.io/instance": "a", release: "a" };

@@ -1,6 +1,5 @@
 /** Reports a statement that loses against a wider one, as `place querynode` against a later `place all`. */
 
-import { groupBy } from "../../../../base/text/lists.ts";
 import type { IrPath } from "../../../model/origins.ts";
 import type { Limits } from "../../support.ts";
 import type { Layout } from "../layout.ts";
@@ -22,7 +21,7 @@ interface Assignment {
 type Reporter = Limits<typeof partialEffectCodes>;
 
 export function checkOverrides(layout: Layout, limits: Reporter): void {
-  const byKey = groupBy(assignments(layout, limits), ({ field, key }) => `${field} ${key}`);
+  const byKey = Map.groupBy(assignments(layout, limits), ({ field, key }) => `${field} ${key}`);
   for (const same of byKey.values())
     for (const loser of same) {
       const winner = same.findLast((one) => covers(one, loser)) ?? loser;

@@ -1,6 +1,6 @@
 /** Reports statements that do less than they read as. Their output is released, so it stays as it is. */
 import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../../model/origins.ts";
 import { isMilvus } from "../../../model/queries.ts";
 import { createLimits, type Limits } from "../../support.ts";
@@ -124,7 +124,7 @@ function checkLeftOut(
   const services = metadata.some(({ kind }) => kind === "service")
     ? emitted().filter(({ kind }) => kind === "Service")
     : [];
-  for (const [objects, same] of groupBy(metadata, (one) => leftOutBy(one, services, layout))) {
+  for (const [objects, same] of Map.groupBy(metadata, (one) => leftOutBy(one, services, layout))) {
     if (objects === "") continue;
     const names = same.map(
       ({ field, key }) => `the ${field === "labels" ? "label" : "annotation"} "${key}"`,

@@ -1,7 +1,7 @@
 /** Whether the server knows each kind, and lets the user make each request. Dry runs of the requests tell. */
 
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
 import { printObjects } from "../../../running/kubernetes/reader.ts";
 import type { Command } from "../../../running/tools.ts";
@@ -27,7 +27,7 @@ const remediesByGroup: Readonly<Record<string, string>> = {
 /** Returns a refusal for each API group that the server lacks. */
 export function checkKinds({ objects, unknownKinds }: Situation): Partial<Findings> {
   const unknown = objects.filter(({ kind }) => unknownKinds.includes(kind));
-  const refusals = [...groupBy(unknown, ({ apiVersion }) => apiVersion)].map(
+  const refusals = [...Map.groupBy(unknown, ({ apiVersion }) => apiVersion)].map(
     ([apiVersion, same]) => ({
       code: "missing-crd" as const,
       reason:

@@ -1,7 +1,7 @@
 /** Asks the server whether it admits the new pods. It accepts a workload even if it will refuse each of its pods. */
 
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
 import { findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
@@ -157,7 +157,7 @@ export function describeCaps(admitted: readonly Admitted[]): readonly Notice[] {
     }),
   );
 
-  return [...groupBy(caps, ({ cap }) => cap)].map(([cap, same]) => {
+  return [...Map.groupBy(caps, ({ cap }) => cap)].map(([cap, same]) => {
     const workloads = listed([...new Set(same.map(({ workload }) => workload))]);
     return notice("capped-limit", { workloads, cap });
   });
@@ -184,7 +184,7 @@ export function judgeAdmission(
   const relevant = errors.filter(
     ({ cause, message }) => cause !== "no-namespace" && !/exceeded quota/.test(message),
   );
-  const byReason = groupBy(relevant, ({ message }) =>
+  const byReason = Map.groupBy(relevant, ({ message }) =>
     message.replace(/^pods "[^"]+" is forbidden: /, ""),
   );
 

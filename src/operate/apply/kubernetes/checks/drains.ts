@@ -1,6 +1,5 @@
 /** Warns before a first start if a node would hold more members of a store than its disruption budget lets go. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { groupBy } from "../../../../base/text/lists.ts";
 import { safeMembers } from "../../../../compiler/catalog/catalog.ts";
 import { productOf } from "../../../../compiler/catalog/products.ts";
 import type { Deployment } from "../../../../compiler/model/schema.ts";
@@ -54,7 +53,7 @@ export function checkDrains(
     // Nobody expects a cluster to outlast the drain of its only node.
     if (nodes.length < 2 || fullest <= allowed) return [];
 
-    const hasLoneNode = [...groupBy(nodes, zoneOf).values()].some(({ length }) => length === 1);
+    const hasLoneNode = [...Map.groupBy(nodes, zoneOf).values()].some(({ length }) => length === 1);
     if (!hasLoneNode && !mayGetLocalDisks(situation, part.name)) return [];
 
     return notice("undrainable-node", {

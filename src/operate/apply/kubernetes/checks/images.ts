@@ -2,7 +2,6 @@
 
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { contentHash } from "../../../../base/text/hash.ts";
-import { groupBy } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import { parseErrors } from "../../../running/kubernetes/dry-run.ts";
 import { conditionOf, findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
@@ -72,7 +71,7 @@ export function planTrials({ rollouts, live }: Situation, instance: string): rea
       );
   });
 
-  return [...groupBy(uses, ({ pod }) => pod.metadata.name).values()].flatMap(
+  return [...Map.groupBy(uses, ({ pod }) => pod.metadata.name).values()].flatMap(
     (same) => same.find(({ isRequired }) => isRequired) ?? same.slice(0, 1),
   );
 }

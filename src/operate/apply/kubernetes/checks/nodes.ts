@@ -1,7 +1,7 @@
 /** Finds pods that no present node can take. That is a warning, unless a running pod would stop for one of them. */
 
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { type Node, scheduling } from "../../../running/kubernetes/kinds.ts";
 import { listBlockingTaints, matchesSelector } from "../../../running/kubernetes/nodes.ts";
 import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
@@ -42,7 +42,7 @@ export function checkNodes({ rollouts, live, forbidden, removed }: Situation): P
   if (forbidden.includes("nodes")) return { unchecked: [notice("node-fit")] };
 
   const nodes = parseNodes(live);
-  const byReason = groupBy(starting, ({ wanted }) => findMisfit(wanted, nodes));
+  const byReason = Map.groupBy(starting, ({ wanted }) => findMisfit(wanted, nodes));
   const misfits = [...byReason].flatMap(([reason, group]) => {
     const names = listed(group.map(({ wanted }) => wanted.metadata.name));
     return reason ? { names, reason, group } : [];

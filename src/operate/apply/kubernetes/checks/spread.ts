@@ -1,6 +1,6 @@
 /** Warns of nodes that are not ready, and before a first start of too few nodes or zones. It refuses nothing. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { counted, groupBy, listed } from "../../../../base/text/lists.ts";
+import { counted, listed } from "../../../../base/text/lists.ts";
 import type { Deployment } from "../../../../compiler/model/schema.ts";
 import { topologyKeys } from "../../../../compiler/model/target-settings.ts";
 import { isSame } from "../../../../compiler/read/fields.ts";
@@ -70,7 +70,7 @@ export function checkSpread(
     return pool.length > 0 && present < demand.needed ? { ...demand, present } : [];
   });
 
-  const groups = groupBy(shortages, ({ unit, present }) => describeSupply(unit, present));
+  const groups = Map.groupBy(shortages, ({ unit, present }) => describeSupply(unit, present));
   return {
     warnings: [...groups].map(([supply, group]) => {
       const names = listed([...new Set(group.map(({ part }) => part.group))]);

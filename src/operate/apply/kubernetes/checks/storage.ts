@@ -1,6 +1,6 @@
 /** Warns about PVCs that no StorageClass serves. It refuses nothing, because volumes can be made by hand. */
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import { type KubeObject, wasNeverBound } from "../../../running/kubernetes/objects.ts";
@@ -47,12 +47,13 @@ export function checkStorage(situation: Situation): Partial<Findings> {
       ? "Install a storage driver that provides a StorageClass"
       : `Add \`storage-class NAME\` to the \`target\` block, with one of the existing classes: ${listed(names)}`;
 
-  const warnings = [...groupBy(unserved, ({ storageClass }) => storageClass)].map(([name, same]) =>
-    notice("missing-storage-class", {
-      storageClass: name ? `StorageClass "${name}"` : "default StorageClass",
-      disks: listed(same.map((disk) => disk.name)),
-      remedy,
-    }),
+  const warnings = [...Map.groupBy(unserved, ({ storageClass }) => storageClass)].map(
+    ([name, same]) =>
+      notice("missing-storage-class", {
+        storageClass: name ? `StorageClass "${name}"` : "default StorageClass",
+        disks: listed(same.map((disk) => disk.name)),
+        remedy,
+      }),
   );
 
   const isUsed = (storageClass: KubeObject): boolean =>

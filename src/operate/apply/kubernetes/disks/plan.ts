@@ -1,6 +1,6 @@
 /** Plans the changes of disks that move no data: a larger size, naming their class, and replacing unbound PVCs. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
@@ -199,7 +199,9 @@ function describeUnfinished(claims: readonly KubeObject[]): readonly string[] {
   const readCapacity = ({ status }: KubeObject): unknown => fieldsOf(status?.capacity).storage;
   const growing = claims.filter((claim) => isSmaller(readCapacity(claim), readDisk(claim)?.size));
 
-  return [...groupBy(growing, (claim) => `${readCapacity(claim)} to ${readDisk(claim)?.size}`)].map(
+  return [
+    ...Map.groupBy(growing, (claim) => `${readCapacity(claim)} to ${readDisk(claim)?.size}`),
+  ].map(
     ([sizes, same]) =>
       `The storage driver hasn't finished expanding ${listed(same.map(titleOf))} from ${sizes}. ` +
       "See `milvusc explain disks`.",

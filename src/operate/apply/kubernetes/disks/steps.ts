@@ -1,6 +1,6 @@
 /** The steps that resize a PVC and create a StatefulSet again, and their dry runs. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { without } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
 import { type KubeObject, lastAppliedKey, titleOf } from "../../../running/kubernetes/objects.ts";
@@ -130,7 +130,7 @@ function refuseGrowths(errors: readonly (DryRunError & Growth)[]): readonly Refu
     return `can't grow from ${from} to ${to}: ${answer}`;
   };
 
-  return [...groupBy(errors, explain)].map(([explanation, same]): Refusal => {
+  return [...Map.groupBy(errors, explain)].map(([explanation, same]): Refusal => {
     const reason = `${listed(same.map(({ claim }) => titleOf(claim)))} ${explanation}`;
     if (same.some(({ message }) => /exceeded quota|usage per/.test(message)))
       return {

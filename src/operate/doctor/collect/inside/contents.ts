@@ -1,6 +1,6 @@
 /** Reads just enough of etcd and of the object store to tell whether one has lost its data, or is an older copy. */
 
-import { compareText, groupBy, uniqueBy } from "../../../../base/text/lists.ts";
+import { compareText, uniqueBy } from "../../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import {
@@ -224,7 +224,7 @@ async function listCollections(
   // With other buckets only, the image may have a bucket's name that no file shows.
   if (buckets.length > 0 && !buckets.includes(bucket)) return undefined;
 
-  const copies = groupBy(
+  const copies = Map.groupBy(
     drives.flatMap((drive) => drive.collections),
     (id) => id,
   );

@@ -1,6 +1,6 @@
 /** Compares the disks of MinIO's members. It reads only the names of folders, because a read heals its object. */
 
-import { counted, groupBy } from "../../../../base/text/lists.ts";
+import { counted } from "../../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { healFiles, isOneErasureSet } from "../../../../compiler/catalog/stores/healing.ts";
 import { parityOf } from "../../../../compiler/catalog/stores/object-stores.ts";
@@ -37,7 +37,7 @@ export async function compareDisks(inside: Inside): Promise<void> {
   const members = inside.running.filter(
     (container) => isLikeMinio(identityOf(container).product) && drivesOf(container).length > 1,
   );
-  for (const store of groupBy(members, (member) => drivesOf(member).join()).values()) {
+  for (const store of Map.groupBy(members, (member) => drivesOf(member).join()).values()) {
     const why = await compareStore(inside, store);
     if (why !== undefined) inside.session.gaps.push(skipped(subject("object-parts"), why));
   }

@@ -1,6 +1,5 @@
 /** Asks each store the way Milvus does: from its container, at the address that it has. */
 
-import { groupBy } from "../../../../base/text/lists.ts";
 import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
 import { isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
@@ -21,7 +20,7 @@ export async function probeStores(
     ...access,
     exec: (from, words) => access.exec(from, words, { isUrgent: true }),
   };
-  const workloads = [...groupBy(all, ({ service }) => service).values()];
+  const workloads = [...Map.groupBy(all, ({ service }) => service).values()];
   const askers = workloads.flatMap(
     (own) => own.find((one) => inside.running.includes(one)) ?? own[0] ?? [],
   );

@@ -24,7 +24,7 @@ export function encodeMessage(fields: Fields): Uint8Array {
 export function decodeMessage(bytes: Uint8Array): Message | undefined {
   const values: { field: number; value: bigint | Uint8Array }[] = [];
   try {
-    for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
+    for (const reader = new BinaryReader(bytes); reader.pos < reader.len;) {
       const [field, type] = reader.tag();
       if (type === WireType.Varint) values.push({ field, value: BigInt(reader.uint64()) });
       else if (type === WireType.LengthDelimited) values.push({ field, value: reader.bytes() });
@@ -50,7 +50,7 @@ export function decodeMessage(bytes: Uint8Array): Message | undefined {
 function unpack(bytes: Uint8Array): bigint[] {
   const numbers: bigint[] = [];
   try {
-    for (const reader = new BinaryReader(bytes); reader.pos < reader.len; )
+    for (const reader = new BinaryReader(bytes); reader.pos < reader.len;)
       numbers.push(BigInt(reader.uint64()));
   } catch {
     return [];

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../base/text/lists.ts";
 import { changesOf } from "../../changes.ts";
 import { apply, applyProgram } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
@@ -33,7 +32,7 @@ export const unappliedChange = defineSystemRule({
       ({ name, component }) => named.includes(name) || named.includes(component),
     );
     const changed = (services ?? []).map(({ name }) => name);
-    const byRank = [...groupBy(all, ({ rank }) => rank)];
+    const byRank = [...Map.groupBy(all, ({ rank }) => rank)];
     // Compose does not notice what `docker update` or `docker network` has changed, but `milvusc apply` does.
     const needsForce = changed.length > 0 && applyProgram(system) === undefined;
     report("differs", {

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../base/text/lists.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { eventOf } from "./queries.ts";
@@ -27,7 +26,7 @@ export const absentSecret = defineSystemRule({
         : key && `key "${key}" in ${owner}`;
       return what ? { member, text, what, name: name ?? `/${key}` } : [];
     });
-    for (const [what, all] of groupBy(absent, (one) => one.what)) {
+    for (const [what, all] of Map.groupBy(absent, (one) => one.what)) {
       const [first] = all;
       const user = [...(first?.member.workload?.variables.values() ?? [])].find(
         ({ value }) => value.text.startsWith("<secret") && value.text.includes(first?.name ?? ""),

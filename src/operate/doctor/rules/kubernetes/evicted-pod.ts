@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../base/text/lists.ts";
 import { ago, namesOf } from "../../evidence/evidence.ts";
 import { onEach } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
@@ -31,7 +30,7 @@ export const evictedPod = defineSystemRule({
         ? []
         : { member, text, last: event?.last ?? member.endedAt };
     });
-    for (const [service, all] of groupBy(evicted, ({ member }) => member.service)) {
+    for (const [service, all] of Map.groupBy(evicted, ({ member }) => member.service)) {
       const { member, text, last } = all.at(-1) as (typeof all)[number];
       const owner = system.objects?.workloads.find(({ name }) => name === service);
       const hasOtherFault = system.members.some(

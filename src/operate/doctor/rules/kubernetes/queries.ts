@@ -1,5 +1,4 @@
 /** What several rules of this folder ask. */
-import { groupBy } from "../../../../base/text/lists.ts";
 import type { Objects } from "../../observations.ts";
 import type { Member, System } from "../../system.ts";
 
@@ -21,5 +20,5 @@ export function withReason(
   keyOf: (member: Member) => string,
 ): readonly (readonly [Member, ...Member[]])[] {
   const all = members.filter((one) => one.condition !== "ready" && reason.test(one.reason ?? ""));
-  return [...groupBy(all, keyOf).values()] as [Member, ...Member[]][];
+  return [...Map.groupBy(all, keyOf).values()] as [Member, ...Member[]][];
 }

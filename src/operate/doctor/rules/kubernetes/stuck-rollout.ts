@@ -1,4 +1,4 @@
-import { counted, groupBy, listed } from "../../../../base/text/lists.ts";
+import { counted, listed } from "../../../../base/text/lists.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
@@ -22,7 +22,7 @@ export const stuckRollout = defineSystemRule({
     const pairs = (system.objects?.workloads ?? []).filter(
       ({ name, wanted }) => wanted > 0 && /-milvus-\w+-[01]$/.test(name),
     );
-    for (const pair of groupBy(pairs, ({ name }) => name.slice(0, -2)).values()) {
+    for (const pair of Map.groupBy(pairs, ({ name }) => name.slice(0, -2)).values()) {
       const pods = system.members.filter(({ service }) =>
         pair.some(({ name }) => name === service),
       );

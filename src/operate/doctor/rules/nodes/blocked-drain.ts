@@ -1,4 +1,4 @@
-import { groupBy, listed, uniqueBy } from "../../../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { unsafeLogMembersOf } from "../../evidence/woodpecker.ts";
@@ -62,7 +62,7 @@ function findBlockages(system: System): readonly Blockage[] {
   );
   const lost = (system.objects?.unreadyNodes ?? []).flatMap((node) => node.pods);
 
-  return [...groupBy(pods, ({ pod }) => pod?.place?.budget?.name).values()].flatMap((peers) => {
+  return [...Map.groupBy(pods, ({ pod }) => pod?.place?.budget?.name).values()].flatMap((peers) => {
     const budget = peers[0]?.pod?.place?.budget;
     const held = peers.filter(({ pod, readyAt }) => pod?.place?.isCordoned && readyAt);
     if (budget === undefined || held.length === 0) return [];

@@ -1,4 +1,4 @@
-import { groupBy, listed, uniqueBy } from "../../../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { fullestDomain } from "../../../../compiler/survival/members.ts";
 import { namesOf } from "../../evidence/evidence.ts";
@@ -59,7 +59,7 @@ export const strandedVolume = defineSystemRule({
   source: "kubernetes.io/docs/concepts/storage/volumes/#local",
   messages: { stranded: message`${"who"} can't start without ${"place"}` },
   check(system, report) {
-    const bySituation = groupBy(findStranded(system), (pod) => judgeSituation(pod, system));
+    const bySituation = Map.groupBy(findStranded(system), (pod) => judgeSituation(pod, system));
     for (const [situation, pods] of bySituation) {
       const places = [...new Set(pods.map(({ claim }) => describePlace(claim)))];
       report("stranded", {

@@ -1,4 +1,4 @@
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { leavesOf } from "../../../../compiler/read/node.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import { environmentOf } from "../../files.ts";
@@ -37,7 +37,7 @@ export const unsetVariable = defineSystemRule({
         },
       );
     });
-    for (const [isRequired, all] of groupBy(references, (one) => one.isRequired))
+    for (const [isRequired, all] of Map.groupBy(references, (one) => one.isRequired))
       report("unset", {
         at: all[0]?.at,
         seen: [

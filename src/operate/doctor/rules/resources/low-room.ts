@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../base/text/lists.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import {
@@ -44,7 +43,7 @@ export const lowRoom = defineSystemRule({
         .map((shortage) => ({ ...shortage, resource: "disk" as const })),
     ];
 
-    const groups = groupBy(shortages, ({ node, resource }) => `${node.service} ${resource}`);
+    const groups = Map.groupBy(shortages, ({ node, resource }) => `${node.service} ${resource}`);
     for (const [first, ...others] of groups.values()) {
       if (first === undefined) continue;
       const { node, fill, resource } = first;

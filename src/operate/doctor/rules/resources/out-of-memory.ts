@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../base/text/lists.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";
 import { listIncomplete, recoverySeconds } from "../../evidence/loaded-copies.ts";
@@ -62,7 +61,7 @@ export const outOfMemory = defineSystemRule({
     const isCurrent = (member: Member): boolean =>
       isUnwell(member) || isCrawling(member) || awaitsNextKill(member, system);
 
-    for (const all of groupBy(hit, ({ component }) => component).values()) {
+    for (const all of Map.groupBy(hit, ({ component }) => component).values()) {
       const one = all.find(isUnwell) ?? all.find(isCurrent) ?? (all[0] as Member);
       const { memoryLimit, memoryShare, wasOutOfMemory } = one;
       const { help, commands } = adviseOnMemory(system, one);

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../base/text/lists.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { describeFill, findFullNodes, isSwapping, memoryOf } from "../../evidence/room.ts";
@@ -26,7 +25,7 @@ export const swappedMemory = defineSystemRule({
     const swapping = milvusOf(system).filter(isSwapping);
     const fullNodes = findFullNodes(system).map(({ node }) => node);
 
-    for (const nodes of groupBy(swapping, ({ service }) => service).values()) {
+    for (const nodes of Map.groupBy(swapping, ({ service }) => service).values()) {
       const fullNode = nodes.find((node) => fullNodes.includes(node));
       const node = fullNode ?? nodes[0];
       if (node === undefined) continue;

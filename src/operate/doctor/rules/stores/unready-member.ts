@@ -1,4 +1,4 @@
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { spareMembers } from "../../../../compiler/survival/members.ts";
 import { logged, stateOf, tellingLines } from "../../evidence/evidence.ts";
@@ -32,7 +32,7 @@ export const unreadyMember = defineSystemRule({
     )
       return;
 
-    const stores = groupBy(system.members.filter(isStore), ({ pod, service, component }) =>
+    const stores = Map.groupBy(system.members.filter(isStore), ({ pod, service, component }) =>
       pod ? service : component,
     );
     for (const members of stores.values()) {

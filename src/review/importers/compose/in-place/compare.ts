@@ -1,6 +1,5 @@
 /** Compares the whole project before and after the edit, in one way to run it. */
 
-import { groupBy } from "../../../../base/text/lists.ts";
 import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
 import { familyOf } from "../../../../compiler/catalog/products.ts";
 import { withRegistry } from "../../../../compiler/model/registry.ts";
@@ -279,7 +278,7 @@ function repeatedOptions({ name, product, command, variables }: Workload): Obsta
 /** Milvus takes several spellings of a variable. Compose merges only equal ones, and passes them in any order. */
 function repeatedKeys({ name, product, variables }: Workload): Obstacle[] {
   const settings = [...variables].filter(([key]) => product === "milvus" && !/_proxy$/i.test(key));
-  const spellings = groupBy(settings, ([key]) => normalizeKey(key));
+  const spellings = Map.groupBy(settings, ([key]) => normalizeKey(key));
   return [...spellings.values()].flatMap(([first, second]) => {
     if (!first || !second || currentText(first[1].value) === currentText(second[1].value))
       return [];
