@@ -136,7 +136,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/changes/chart": { modules: [...reading, "src/compiler/catalog/charts"] },
   "src/operate/scripts": {
     modules: [
-      "src/operate/running/kubernetes/labels.ts",
+      "src/operate/cluster/kubernetes/labels.ts",
       "src/review/programs.ts",
       "src/review/repository",
       ...reading,
@@ -275,15 +275,25 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: ["src/cli", "src/base/host", "src/base/host/host.ts", "playground"],
     packages: ["vscode", "vscode-languageclient/node"],
   },
-  "src/operate/running": {
-    modules: [...reading, "src/base/host", "src/base/host/host.ts"],
+  "src/operate/cluster": {
+    modules: [
+      ...reading,
+      "src/base/host",
+      "src/base/host/host.ts",
+      "src/compiler/emit",
+      "src/compiler/survival/topology.ts",
+      "src/review/changes",
+      "src/review/readers",
+      "src/review/targets.ts",
+      "targets",
+    ],
     packages: ["zod/mini"],
   },
   "src/operate/doctor": {
     modules: [
       ...reading,
       "src/compiler/survival",
-      "src/operate/running",
+      "src/operate/cluster",
       "src/compiler/rules",
       "src/compiler/emit",
       "src/review/changes",
@@ -382,9 +392,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/review/changes",
       "src/review/repository",
       "src/operate/scripts",
-      "src/operate/running",
+      "src/operate/cluster",
       "src/operate/doctor",
-      "src/operate/doctor/collect",
       "src/base/host",
       "src/base/host/host.ts",
       "targets",
@@ -397,7 +406,7 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: [
       ...reading,
       "src/compiler/emit/stamp.ts",
-      "src/operate/running",
+      "src/operate/cluster",
       "src/operate/doctor",
       "src/base/host",
       "src/base/host/host.ts",

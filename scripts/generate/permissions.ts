@@ -1,7 +1,7 @@
 /** Generates docs/reference/permissions.md from the kubectl commands in the source of `apply` and `doctor`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { emittedResources } from "../../src/operate/apply/kubernetes/pruning/leftovers.ts";
-import { kubernetesCommands } from "../../src/operate/doctor/collect/commands.ts";
+import { kubernetesCommands } from "../../src/operate/cluster/commands.ts";
 import { page, table } from "./pages.ts";
 
 const clusterWideResources = ["namespaces", "nodes", "persistentvolumes", "storageclasses"];

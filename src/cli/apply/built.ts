@@ -6,9 +6,10 @@ import { toolVersion } from "../../base/version.ts";
 import { produce } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import { readEnvFiles } from "../../compiler/project/env-files.ts";
-import type { Built, Installer } from "../../operate/apply/installer.ts";
-import type { Files } from "../../operate/doctor/observations.ts";
-import type { Environment } from "../../operate/running/tools.ts";
+import type { Installer } from "../../operate/apply/installer.ts";
+import type { Built } from "../../operate/cluster/built.ts";
+import type { Files } from "../../operate/cluster/observations/observations.ts";
+import type { Environment } from "../../operate/cluster/tools.ts";
 import { generated, type YamlFolder } from "../../review/changes/files/snapshot.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { realFolder } from "../../review/guard/destinations.ts";
@@ -159,7 +160,7 @@ export async function openInstaller(
     return { ...subject, installer: await openOnKubernetes(call, built, environment) };
 
   const { Compose } = await import("../../operate/apply/compose/installer.ts");
-  const { openProject } = await import("../../operate/apply/compose/project.ts");
+  const { openProject } = await import("../../operate/cluster/docker/project.ts");
   const { recoverVariables } = await import("../../operate/apply/secrets/recovery.ts");
   const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
   const request = { files, engine: call.value("engine"), paths };

@@ -1,5 +1,5 @@
 /** Reads from the command line how Docker, kubectl and Helm are to be run. */
-import type { Environment } from "../../operate/running/tools.ts";
+import type { Environment } from "../../operate/cluster/tools.ts";
 import type { Call } from "../command.ts";
 import { checkOptions } from "./options.ts";
 import type { Output } from "./output.ts";

@@ -3,10 +3,10 @@ import type { Resolved } from "../../compiler/model/origins.ts";
 import { isKubernetes } from "../../compiler/model/queries.ts";
 import { contextOf, namespaceOf } from "../../compiler/model/target-settings.ts";
 import type { Compose } from "../../operate/apply/compose/installer.ts";
-import type { Inspected } from "../../operate/apply/status/components.ts";
-import { listNamespace } from "../../operate/apply/status/listing.ts";
-import { readKubeContext } from "../../operate/running/kubernetes/login.ts";
-import { type Environment, Failure, Interruption } from "../../operate/running/tools.ts";
+import type { Inspected } from "../../operate/apply/status/status.ts";
+import { listNamespace } from "../../operate/cluster/kubernetes/listing.ts";
+import { readKubeContext } from "../../operate/cluster/kubernetes/login.ts";
+import { type Environment, Failure, Interruption } from "../../operate/cluster/tools.ts";
 import { generated } from "../../review/changes/files/snapshot.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
@@ -83,7 +83,7 @@ async function openInNamespace(
   const [{ context, needsLogin }, view, { inspectNamespace }] = await Promise.all([
     readKubeContext(environment),
     readView(call, choice),
-    import("../../operate/apply/status/kubernetes.ts"),
+    import("../../operate/apply/status/namespace.ts"),
   ]);
   // A second call would start a second login.
   if (needsLogin) await listing;

@@ -1,6 +1,8 @@
 /** Opens the one cluster that `apply`, `stop`, `destroy`, `status` or `logs` works on. */
-import type { Built, Installer } from "../../operate/apply/installer.ts";
-import type { Environment } from "../../operate/running/tools.ts";
+
+import type { Installer } from "../../operate/apply/installer.ts";
+import type { Built } from "../../operate/cluster/built.ts";
+import type { Environment } from "../../operate/cluster/tools.ts";
 import type { PlannedBuild } from "../../review/guard/plan.ts";
 import { printErrors } from "../build/report.ts";
 import type { Call } from "../command.ts";

@@ -8,7 +8,7 @@ import type { SourceFile } from "../../base/text/source.ts";
 import type { Printer } from "../../operate/apply/flow/request.ts";
 import type { Cause, Progress, Refusal } from "../../operate/apply/installer.ts";
 import { renderRefusals } from "../../operate/apply/render.ts";
-import { Failure } from "../../operate/running/tools.ts";
+import { Failure } from "../../operate/cluster/tools.ts";
 import { styleOf } from "../compiler.ts";
 
 const mostNames = 4;

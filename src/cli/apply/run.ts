@@ -12,7 +12,7 @@ import {
   renderJsonReport,
   renderMarkdownReport,
 } from "../../operate/apply/report.ts";
-import { Failure, Interruption } from "../../operate/running/tools.ts";
+import { Failure, Interruption } from "../../operate/cluster/tools.ts";
 import { planFolders } from "../build/folders.ts";
 import { type Call, exitCodeOf, retyped } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";

@@ -3,8 +3,12 @@
 import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { createMachine } from "../../base/host/machine.ts";
-import { analyse, subjectOf } from "../../operate/doctor/analyse.ts";
-import { type Observations, printObservations } from "../../operate/doctor/observations.ts";
+import {
+  type Observations,
+  printObservations,
+} from "../../operate/cluster/observations/observations.ts";
+import { subjectOf } from "../../operate/cluster/subject.ts";
+import { analyse } from "../../operate/doctor/analyse.ts";
 import { parseObservations } from "../../operate/doctor/parse.ts";
 import { headline, renderReport, renderReportJson } from "../../operate/doctor/report.ts";
 import { findObjection, gates, isObjection, verdictOf } from "../../operate/doctor/verdict.ts";

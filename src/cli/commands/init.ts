@@ -1,6 +1,6 @@
 /** `milvusc init`: writes a commented starter program. */
 import { createMachine, type Ended } from "../../base/host/machine.ts";
-import { lacksStartInterval } from "../../operate/running/docker/versions.ts";
+import { lacksStartInterval } from "../../operate/cluster/docker/versions.ts";
 import type { Fit } from "../application-starter.ts";
 import { type Call, type Command, environmentOption, exitCodes, targetOption } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
@@ -86,7 +86,7 @@ async function readEngineVersion({ host }: Call, project: string): Promise<strin
   const run = (program: string, words: readonly string[]): Promise<Ended> =>
     machine.run(program, words, { seconds: 3, bytes: 10_000 });
 
-  const { chooseProgram } = await import("../../operate/running/docker/choice.ts");
+  const { chooseProgram } = await import("../../operate/cluster/docker/choice.ts");
   if ((await chooseProgram(project, run)) === "docker") {
     const server = await run("docker", ["version", "--format={{.Server.Version}}"]);
     if (server.status === 0) return server.output;

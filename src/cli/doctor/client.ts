@@ -3,12 +3,12 @@
 import { listed } from "../../base/text/lists.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { findRootPassword } from "../../operate/apply/passwords.ts";
+import type { Observations, Write } from "../../operate/cluster/observations/observations.ts";
+import type { RootPassword } from "../../operate/cluster/root-password.ts";
+import { identityOf } from "../../operate/cluster/system.ts";
 import { analyse, obstacleToWrite } from "../../operate/doctor/analyse.ts";
 import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
 import { tryWrite } from "../../operate/doctor/collect/inside/try-write.ts";
-import type { Observations, Write } from "../../operate/doctor/observations.ts";
-import { identityOf } from "../../operate/doctor/system.ts";
-import type { RootPassword } from "../../operate/running/root-password.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import type { Deployment } from "./deployment.ts";

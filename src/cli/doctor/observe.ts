@@ -7,16 +7,10 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import { isWithin } from "../../compiler/read/paths.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { subjectOf } from "../../operate/doctor/analyse.ts";
-import { readDeletion } from "../../operate/doctor/collect/deletion.ts";
-import { observeEngine } from "../../operate/doctor/collect/engine.ts";
-import { observeHost } from "../../operate/doctor/collect/host.ts";
-import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
-import { hostPath } from "../../operate/doctor/collect/inspect.ts";
-import { currentContext, observeKubernetes } from "../../operate/doctor/collect/kubernetes.ts";
-import type { LogChoice } from "../../operate/doctor/collect/needed-logs.ts";
-import { observeRelease } from "../../operate/doctor/collect/release.ts";
-import { createSessions, limits, type Reach } from "../../operate/doctor/collect/session.ts";
+import { chooseProgram, programs } from "../../operate/cluster/docker/choice.ts";
+import { hostPath } from "../../operate/cluster/docker/containers.ts";
+import { type Inspected, labelOf } from "../../operate/cluster/docker/objects.ts";
+import { isFromCheckout } from "../../operate/cluster/docker/origin.ts";
 import {
   isMilvus,
   type Picked,
@@ -24,15 +18,22 @@ import {
   projectOrContainerName,
   type Survey,
   surveyEngine,
-} from "../../operate/doctor/collect/survey.ts";
-import type { Observations } from "../../operate/doctor/observations.ts";
+} from "../../operate/cluster/docker/survey.ts";
+import { currentContext } from "../../operate/cluster/kubernetes/locate.ts";
+import { logIn } from "../../operate/cluster/kubernetes/login.ts";
+import type { Observations } from "../../operate/cluster/observations/observations.ts";
+import { subject } from "../../operate/cluster/observations/skipped-checks.ts";
+import { createSessions, limits, type Reach } from "../../operate/cluster/session.ts";
+import { subjectOf } from "../../operate/cluster/subject.ts";
+import { readDeletion } from "../../operate/doctor/collect/deletion.ts";
+import { observeEngine } from "../../operate/doctor/collect/engine.ts";
+import { observeHost } from "../../operate/doctor/collect/host.ts";
+import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
+import { observeKubernetes } from "../../operate/doctor/collect/kubernetes.ts";
+import { observeRelease } from "../../operate/doctor/collect/release.ts";
+import type { LogChoice } from "../../operate/doctor/diagnosis.ts";
 import { redact } from "../../operate/doctor/redact.ts";
-import { subject } from "../../operate/doctor/skipped-checks.ts";
 import { gates } from "../../operate/doctor/verdict.ts";
-import { chooseProgram, programs } from "../../operate/running/docker/choice.ts";
-import { type Inspected, labelOf } from "../../operate/running/docker/objects.ts";
-import { isFromCheckout } from "../../operate/running/docker/origin.ts";
-import { logIn } from "../../operate/running/kubernetes/login.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { readFilePassword, tokenOf, writeIfSafe } from "./client.ts";

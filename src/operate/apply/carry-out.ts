@@ -1,6 +1,6 @@
 /** Runs the steps of a plan, and waits until the workloads are ready. */
 
-import { type Environment, Failure, Interruption } from "../running/tools.ts";
+import { type Environment, Failure, Interruption } from "../cluster/tools.ts";
 import type { Installer, Progress } from "./installer.ts";
 import { executeStep } from "./steps/execute.ts";
 import { printStep } from "./steps/print.ts";

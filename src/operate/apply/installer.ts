@@ -2,35 +2,17 @@
 
 import type { Notice } from "../../base/diagnostics/notice.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
 import type { YamlFile } from "../../compiler/read/node.ts";
-import type { Snapshot } from "../../review/changes/files/snapshot.ts";
 import type { Change } from "../../review/changes/kind.ts";
-import type { ClusterView } from "../../review/changes/pair.ts";
 import { about } from "../../review/changes/sentences.ts";
 import type { Grace } from "../../review/changes/stop-times.ts";
-import type { Tools } from "../running/tools.ts";
+import type { Tools } from "../cluster/tools.ts";
 import type { Refusal } from "./codes/index.ts";
 import type { FieldChange } from "./fields.ts";
 import type { Evidence } from "./record/history.ts";
 import type { Records } from "./record/records.ts";
 import type { SecretStore } from "./secrets/store.ts";
 import type { Step } from "./steps/step.ts";
-
-/** One cluster for one target, as this build makes it. The files need not be on the disk yet. */
-export interface Built {
-  readonly resolved: Resolved;
-  readonly snapshot: Snapshot;
-  readonly view: ClusterView;
-  /** The main file comes first. */
-  readonly files: readonly OutputFile[];
-  /** The output folder, as the user would type it. */
-  readonly folder: string;
-  /** Reads a file of the user by its path from that folder. */
-  read(path: string): SourceFile | undefined;
-  exists(path: string): boolean;
-}
 
 export interface Installer {
   /** The namespace or the project, and the context, as a phrase. */

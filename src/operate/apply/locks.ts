@@ -1,9 +1,9 @@
 /** What the locks on Docker and on Kubernetes share. They are those of the scripts: see src/operate/scripts. */
 
 import { formatTime } from "../../base/host/machine.ts";
-import type { Procedure } from "../doctor/observations.ts";
-import type { Inspected } from "../running/docker/objects.ts";
-import type { Environment } from "../running/tools.ts";
+import type { Inspected } from "../cluster/docker/objects.ts";
+import type { Procedure } from "../cluster/observations/observations.ts";
+import type { Environment } from "../cluster/tools.ts";
 import type { Refusal } from "./installer.ts";
 
 export const job = "apply";

@@ -13,9 +13,10 @@ import {
   passwordProblems,
 } from "../../compiler/read/passwords.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
-import type { RootPassword } from "../running/root-password.ts";
+import type { Built } from "../cluster/built.ts";
+import type { RootPassword } from "../cluster/root-password.ts";
 import { listChangedValues } from "./fields.ts";
-import type { Built, Refusal } from "./installer.ts";
+import type { Refusal } from "./installer.ts";
 
 export interface WithPasswords {
   /** The main file as it is applied. */

@@ -3,10 +3,17 @@
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { counted, uniqueBy } from "../../base/text/lists.ts";
 import { currentText } from "../../compiler/read/value.ts";
+import { addressOf } from "../cluster/address.ts";
+import { runningView } from "../cluster/docker/running-view.ts";
+import { givenOf, readFileView } from "../cluster/files.ts";
+import type { Observations } from "../cluster/observations/observations.ts";
+import { skipped, subject } from "../cluster/observations/skipped-checks.ts";
+import { subjectOf } from "../cluster/subject.ts";
+import { isShutDown, nameOf, type System, servesClients, systemOf } from "../cluster/system.ts";
 import { listApplications } from "./applications/judge.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { describeAccess } from "./evidence/access.ts";
-import { addressOf, hasTls } from "./evidence/address.ts";
+import { hasTls } from "./evidence/address.ts";
 import { withCopies } from "./evidence/copies.ts";
 import { flushGaps } from "./evidence/flush.ts";
 import { describeSkipped, listGaps } from "./evidence/gaps.ts";
@@ -16,16 +23,11 @@ import { collectionGaps, listCollections } from "./evidence/loaded-copies.ts";
 import { comparisonGaps } from "./evidence/missing.ts";
 import { listRoom } from "./evidence/room.ts";
 import { placementGaps } from "./evidence/spread.ts";
-import { givenOf, readFileView } from "./files.ts";
 import { isAboutCluster } from "./impacts.ts";
 import { findingsOfCheck } from "./lint.ts";
-import type { Observations } from "./observations.ts";
 import type { SystemRule } from "./rule.ts";
 import { rulesFor } from "./rules/index.ts";
 import { withProcedureFirst } from "./rules/state/unfinished-procedure.ts";
-import { runningView } from "./running.ts";
-import { skipped, subject } from "./skipped-checks.ts";
-import { isShutDown, nameOf, type System, servesClients, systemOf } from "./system.ts";
 import { withoutApplications } from "./verdict.ts";
 
 export async function analyse(observations: Observations): Promise<Diagnosis> {
@@ -190,23 +192,4 @@ function statusOf(system: System, checks: readonly Check[]): Diagnosis["status"]
     needed.every(({ condition }) => condition === "ready");
   if (!isUp || checks.some(({ outcome }) => outcome === "failed")) return "starting";
   return checks.every(({ outcome }) => outcome === "passed") ? "ready" : "running";
-}
-
-const toolNames = { docker: "Docker", podman: "Podman", kubectl: "Kubernetes" } as const;
-
-/** Such as `project shop (compose.yaml) on Docker 28.2.2, context default`. */
-export function subjectOf({
-  platform,
-  place,
-  files,
-}: Pick<Observations, "platform" | "place" | "files">): string {
-  const { tool, version, context } = platform;
-  const file = files?.builtFrom ?? files?.main[0]?.name;
-  const more = (files?.main.length ?? 0) > 1 ? ", …" : "";
-  const what = [
-    place && `${tool === "kubectl" ? "namespace" : "project"} "${place}"`,
-    file && `(${file}${more})`,
-  ];
-  const where = `${toolNames[tool]}${version ? ` ${version}` : ""}${context ? `, context "${context}"` : ""}`;
-  return place ? `${what.filter(Boolean).join(" ")} on ${where}` : where;
 }

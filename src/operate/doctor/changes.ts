@@ -5,10 +5,10 @@ import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { compareViews } from "../../review/changes/compare.ts";
 import type { Change } from "../../review/changes/kind.ts";
+import { listIncluderServices } from "../cluster/files.ts";
+import { type Divergence, divergenceOf } from "../cluster/settings.ts";
+import type { System } from "../cluster/system.ts";
 import { platform } from "../platforms/compose/platform.ts";
-import { listIncluderServices } from "./files.ts";
-import { type Divergence, divergenceOf } from "./settings.ts";
-import type { System } from "./system.ts";
 
 /** Unread values are listed as not looked at, and `unset-variable` reports what is required. */
 const notDrift = ["unknown-data", "missing-secret", "variable-place", "reduced-resources"];

@@ -113,3 +113,6 @@ export interface Diagnosis {
   readonly gaps?: readonly Gap[];
   readonly notLookedAt: readonly Gap[];
 }
+
+/** `needed` leaves most logs unread while all else is well. */
+export type LogChoice = "all" | "needed";

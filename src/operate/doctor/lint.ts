@@ -3,10 +3,10 @@
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../base/text/source.ts";
 import { targetEntries } from "../../review/targets.ts";
+import { givenOf } from "../cluster/files.ts";
+import type { System } from "../cluster/system.ts";
 import type { Diagnosis } from "./diagnosis.ts";
-import { givenOf } from "./files.ts";
 import { safeguarded } from "./safeguard.ts";
-import type { System } from "./system.ts";
 
 /** The doctor's findings that do not name the line which is wrong. */
 const unexplained = ["unknown-failure", "unserved-request", "rejected-setting"];

@@ -2,9 +2,9 @@
 
 import { harmlessTexts, signatures } from "../../compiler/catalog/signatures.ts";
 import { leadsToDataCheck } from "../../compiler/model/start-script.ts";
+import type { Container, LogEntry } from "../cluster/observations/observations.ts";
+import { stopText } from "../cluster/system.ts";
 import { dataCheckPrefix, verdictKindOf } from "./evidence/data-check.ts";
-import type { Container, LogEntry } from "./observations.ts";
-import { stopText } from "./system.ts";
 
 export interface Digest {
   /** Takes a line that starts with the time, as `logs --timestamps` prints it. */

@@ -1,8 +1,8 @@
 /** Reads the file of `milvusc doctor --save`, whichever release wrote it. */
 
 import * as z from "zod/mini";
+import { Observations } from "../cluster/observations/observations.ts";
 import { Format1, migrateFormat1 } from "./migrations/format-1.ts";
-import { Observations } from "./observations.ts";
 
 /** Returns the observations of a saved file, or a clause that says why it has none. */
 export function parseObservations(saved: string): Observations | string {

@@ -19,9 +19,9 @@ import { fieldsOf } from "../../compiler/read/fields.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { asYaml, listNamedValues, loadYaml } from "../../compiler/read/yaml.ts";
+import { referencesIn } from "../cluster/files.ts";
+import type { Container, Files, Observations } from "../cluster/observations/observations.ts";
 import { milvusAddressIn } from "./evidence/clients.ts";
-import { referencesIn } from "./files.ts";
-import type { Container, Files, Observations } from "./observations.ts";
 import { withoutOtherServices } from "./other-services.ts";
 
 /** Stands for `minioadmin`, which Milvus and MinIO use if nothing is set. */

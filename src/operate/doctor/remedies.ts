@@ -11,9 +11,9 @@ import { chooseProfiles } from "../../compiler/project/profiles.ts";
 import { normalPath } from "../../compiler/read/paths.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { reader } from "../../review/readers/compose/reader.ts";
+import type { Container, Files } from "../cluster/observations/observations.ts";
+import { isStore, type Member, type System } from "../cluster/system.ts";
 import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";
-import type { Container, Files } from "./observations.ts";
-import { isStore, type Member, type System } from "./system.ts";
 
 /**
  * What following a remedy does to containers. An edit of the files `replaces`, because it has to be applied. `compares`

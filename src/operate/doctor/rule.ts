@@ -4,10 +4,10 @@ import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf } from "../../base/text/source.ts";
 import { get } from "../../compiler/read/node.ts";
 import { createSpanReport, type Description } from "../../compiler/rules/rule.ts";
+import type { Member, System } from "../cluster/system.ts";
 import { describe, logged, namesOf, type Sighting } from "./evidence/evidence.ts";
 import type { Effect, RemedyStep } from "./remedies.ts";
 import { safeguarded } from "./safeguard.ts";
-import type { Member, System } from "./system.ts";
 
 export { message } from "../../compiler/rules/rule.ts";
 

@@ -6,12 +6,12 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
 import { isWithin, normalPath } from "../../compiler/read/paths.ts";
+import { isStore, type Member, quoteName, type System } from "../cluster/system.ts";
 import { changesOf } from "./changes.ts";
 import { copyFolderOf } from "./evidence/copies.ts";
 import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./evidence/missing.ts";
 import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";
 import { type Effect, editAndBuild, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
-import { isStore, type Member, quoteName, type System } from "./system.ts";
 
 interface Remedy {
   readonly help: string;

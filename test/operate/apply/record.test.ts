@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { run } from "../../../src/cli/run.ts";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
-import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
+import { lastAppliedOf } from "../../../src/operate/cluster/kubernetes/objects.ts";
 import { headingOf, linesWith } from "../../support/printed.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 

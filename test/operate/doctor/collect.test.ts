@@ -3,7 +3,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../../src/base/host/machine.ts";
-import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import {
   engineCommands,
   helmCommands,
@@ -11,7 +10,8 @@ import {
   kubernetesCommands,
   loginctlCommands,
   systemctlCommands,
-} from "../../../src/operate/doctor/collect/commands.ts";
+} from "../../../src/operate/cluster/commands.ts";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { createDigest } from "../../../src/operate/doctor/logs.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
 import { milvusc } from "../../support/command-line.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { renderNotice } from "../../../src/base/diagnostics/notice.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { renderSummary } from "../../../src/operate/doctor/report.ts";
 import { describeVerdict, findObjection } from "../../../src/operate/doctor/verdict.ts";
 import { distribute, examine, metrics, summary } from "./cluster.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { describeService } from "../../../src/operate/apply/flow/finding.ts";
-import { createSessions } from "../../../src/operate/doctor/collect/session.ts";
+import { createSessions } from "../../../src/operate/cluster/session.ts";
 import { codesByImpact } from "../../../src/operate/doctor/impacts.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
 import { describeVerdict, findObjection, verdictOf } from "../../../src/operate/doctor/verdict.ts";

@@ -1,7 +1,7 @@
 /** The doctor tries a connection that the emitted policies forbid, and reads the policies of others. */
 import { expect, test } from "vitest";
 import { doctor } from "../../../src/index.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
 import { objectsIn } from "../../oracles/charts/render.ts";
 import { milvusc } from "../../support/command-line.ts";

@@ -1,8 +1,8 @@
 /** A Helm release against its files, and an etcd that has lost disks. */
 import { describe, expect, test } from "vitest";
 import { doctor } from "../../../src/index.ts";
+import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { clock } from "./milvus.ts";
 import { observeWith } from "./support.ts";
 

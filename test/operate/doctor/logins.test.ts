@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
 import { known, symbolic } from "../../../src/compiler/read/value.ts";
+import { readRootPassword } from "../../../src/operate/cluster/root-password.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
-import { readRootPassword } from "../../../src/operate/running/root-password.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { examine, summary } from "./cluster.ts";
 

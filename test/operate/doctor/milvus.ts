@@ -2,7 +2,7 @@
  * A Milvus in memory that answers what curl would send. Routes, required fields, codes and the shapes of the answers
  * follow internal/distributed/proxy/httpserver of Milvus 2.6.11 and 3.0.0, and for the first API a real 2.3.5.
  */
-import { endOfReply } from "../../../src/operate/doctor/collect/inside/rest.ts";
+import { endOfReply } from "../../../src/operate/cluster/inside/rest.ts";
 import { answerScript } from "./grpc.ts";
 
 export const clock = Date.parse("2026-03-01T12:00:00Z") / 1000;

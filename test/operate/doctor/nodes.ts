@@ -1,8 +1,8 @@
 /** The emitted manifests as pods on three nodes with local volumes, and a kubectl that lists them. */
 
 import { oncePerText } from "../../../src/base/text/once.ts";
+import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { emit } from "../apply/decisions/objects.ts";
 import { clock } from "./milvus.ts";

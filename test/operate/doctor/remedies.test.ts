@@ -1,11 +1,11 @@
 /** No remedy loses data: each is tried against a store without a volume, and against a missing folder of etcd. */
 import { describe, expect, test } from "vitest";
+import { runningView } from "../../../src/operate/cluster/docker/running-view.ts";
+import { givenOf, readFileView } from "../../../src/operate/cluster/files.ts";
+import { systemOf } from "../../../src/operate/cluster/system.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
-import { givenOf, readFileView } from "../../../src/operate/doctor/files.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
-import { runningView } from "../../../src/operate/doctor/running.ts";
 import { safeguarded } from "../../../src/operate/doctor/safeguard.ts";
-import { systemOf } from "../../../src/operate/doctor/system.ts";
 import { savedNames, savedText } from "./support.ts";
 
 const etcdOf = (seen) => seen.containers?.find(({ service }) => service === "etcd");

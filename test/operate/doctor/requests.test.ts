@@ -1,8 +1,8 @@
 /** The doctor asks as a client asks: reads, `--write`, the login and the address. */
 
 import { describe, expect, test } from "vitest";
+import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { lastLineOf, linesWith } from "../../support/printed.ts";
 import { examine, isHealthy, listing, logOfMilvus, metrics, summary } from "./cluster.ts";

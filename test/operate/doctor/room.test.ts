@@ -1,7 +1,7 @@
 /** How full a node is, and what the doctor says before, between and after the kills. */
 
 import { expect, test } from "vitest";
-import { containersOf } from "../../../src/operate/doctor/collect/pods.ts";
+import { containersOf } from "../../../src/operate/cluster/kubernetes/pods.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
 import { findObjection } from "../../../src/operate/doctor/verdict.ts";
 import { distribute, examine, isHealthy, metrics, summary } from "./cluster.ts";

@@ -1,11 +1,11 @@
 /** What the doctor reads and prints after an `apply` that changes nothing. */
 
 import { expect, test } from "vitest";
+import { runningView } from "../../../src/operate/cluster/docker/running-view.ts";
+import { givenOf, readFileView } from "../../../src/operate/cluster/files.ts";
+import { systemOf } from "../../../src/operate/cluster/system.ts";
 import { givesDoubt } from "../../../src/operate/doctor/collect/needed-logs.ts";
-import { givenOf, readFileView } from "../../../src/operate/doctor/files.ts";
 import { renderReport, renderSummary } from "../../../src/operate/doctor/report.ts";
-import { runningView } from "../../../src/operate/doctor/running.ts";
-import { systemOf } from "../../../src/operate/doctor/system.ts";
 import { linesWith } from "../../support/printed.ts";
 import { examine, summary } from "./cluster.ts";
 import { reply } from "./milvus.ts";

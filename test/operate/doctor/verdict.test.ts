@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { Output } from "../../../src/cli/apply/output.ts";
 import { doctor } from "../../../src/index.ts";
 import { conclude } from "../../../src/operate/apply/flow/conclusion.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText } from "../../support/compile.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { loadYaml } from "../../../src/compiler/read/yaml.ts";
-import { runningView } from "../../../src/operate/doctor/running.ts";
+import { runningView } from "../../../src/operate/cluster/docker/running-view.ts";
 import { reader } from "../../../src/review/readers/compose/reader.ts";
 import { milvusc } from "../../support/command-line.ts";
 

@@ -6,21 +6,21 @@ import { listed } from "../../../base/text/lists.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
-import { hostPath } from "../../doctor/collect/inspect.ts";
-import { hasLostFiles, isMilvus } from "../../doctor/collect/survey.ts";
-import { labelOf } from "../../running/docker/objects.ts";
-import { isFromCheckout, listComposeFiles } from "../../running/docker/origin.ts";
-import type { Refusal } from "../installer.ts";
-import { listOwnSources, resolveFolder } from "../record/docker.ts";
-import { refuseOtherName } from "../record/renames.ts";
-import { isStore } from "./leftovers.ts";
+import { hostPath } from "../../cluster/docker/containers.ts";
+import { labelOf } from "../../cluster/docker/objects.ts";
+import { isFromCheckout, listComposeFiles } from "../../cluster/docker/origin.ts";
 import {
   type EngineContainer,
   type Inventory,
   isActive,
   nameServices,
   type Project,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
+import { hasLostFiles, isMilvus } from "../../cluster/docker/survey.ts";
+import type { Refusal } from "../installer.ts";
+import { listOwnSources, resolveFolder } from "../record/docker.ts";
+import { refuseOtherName } from "../record/renames.ts";
+import { isStore } from "./leftovers.ts";
 import { boundFolderOf } from "./volumes.ts";
 
 const notice = defineNotices({

@@ -7,19 +7,19 @@ import { formatBytes } from "../../../compiler/model/quantity.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import { isPodman, isSnap, runsOn } from "../../running/docker/info.ts";
-import type { Findings, Refusal } from "../installer.ts";
-import type { Comparison } from "./comparison.ts";
-import { isShortName, listImages, shortNameRemedy } from "./images.ts";
-import { forbidsNewPrivileges, isNoNewPrivileges } from "./leftovers.ts";
-import { isStarted } from "./progress.ts";
+import { isPodman, isSnap, runsOn } from "../../cluster/docker/info.ts";
+import { forbidsNewPrivileges, isNoNewPrivileges } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,
   isActive,
   listServices,
   type Project,
   readServices,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
+import type { Findings, Refusal } from "../installer.ts";
+import type { Comparison } from "./comparison.ts";
+import { isShortName, listImages, shortNameRemedy } from "./images.ts";
+import { isStarted } from "./progress.ts";
 import { warnOfQuickStart } from "./quick-start.ts";
 import { refuseRivals } from "./renames.ts";
 

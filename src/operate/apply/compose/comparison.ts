@@ -6,21 +6,9 @@ import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import { known } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
-import { followMove } from "../../doctor/collect/local.ts";
-import { hasLostFiles, isMilvus } from "../../doctor/collect/survey.ts";
-import { runsOn } from "../../running/docker/info.ts";
-import { needsNewContainers } from "./differences.ts";
-import { askCompose, type Forecast } from "./dry-run.ts";
-import {
-  findHalfMade,
-  findServicesWithoutDisk,
-  hasComposeName,
-  isProvablyOurs,
-  isStore,
-  type Leftovers,
-  sortLeftovers,
-} from "./leftovers.ts";
-import { findNetworkChanges, isAttached, type NetworkChange } from "./networks.ts";
+import { followMove } from "../../cluster/docker/containers.ts";
+import { runsOn } from "../../cluster/docker/info.ts";
+import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,
   type Inventory,
@@ -30,7 +18,18 @@ import {
   nameServices,
   type Project,
   readServices,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
+import { hasLostFiles, isMilvus } from "../../cluster/docker/survey.ts";
+import { needsNewContainers } from "./differences.ts";
+import { askCompose, type Forecast } from "./dry-run.ts";
+import {
+  findHalfMade,
+  findServicesWithoutDisk,
+  isStore,
+  type Leftovers,
+  sortLeftovers,
+} from "./leftovers.ts";
+import { findNetworkChanges, isAttached, type NetworkChange } from "./networks.ts";
 import { findPredecessors, hasSuccessor } from "./renames.ts";
 import { writeRunningFile } from "./running-file.ts";
 import type { Wanted } from "./wanted.ts";

@@ -6,19 +6,7 @@ import { textAt } from "../../../compiler/read/node.ts";
 import { isWithin, placeOf } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { absolutePath } from "../../doctor/running.ts";
-import type { Destruction, OwnData, Refusal } from "../installer.ts";
-import { commandStep } from "../steps/step.ts";
-import { describeTakeOver, refuseOtherProject } from "./checkouts.ts";
-import { findOrphans, readRunning } from "./comparison.ts";
-import {
-  describeContainer,
-  findServicesWithoutDisk,
-  hasComposeName,
-  isProvablyOurs,
-  sortLeftovers,
-} from "./leftovers.ts";
-import { sortLeftoverNetworks } from "./networks.ts";
+import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,
   type Inventory,
@@ -26,7 +14,14 @@ import {
   nameServices,
   type Project,
   takeInventory,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
+import type { Destruction, OwnData, Refusal } from "../installer.ts";
+import { commandStep } from "../steps/step.ts";
+import { describeTakeOver, refuseOtherProject } from "./checkouts.ts";
+import { findOrphans, readRunning } from "./comparison.ts";
+import { describeContainer, findServicesWithoutDisk, sortLeftovers } from "./leftovers.ts";
+import { sortLeftoverNetworks } from "./networks.ts";
 import { writeRunningFile } from "./running-file.ts";
 import { removeContainers, removeNetworks } from "./steps.ts";
 import { boundFolderOf } from "./volumes.ts";

@@ -12,9 +12,9 @@ import {
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
-import { hostPath } from "../../doctor/collect/inspect.ts";
+import { hostPath } from "../../cluster/docker/containers.ts";
+import type { EngineContainer } from "../../cluster/docker/project.ts";
 import { changedFields, type FieldChange, inObject } from "../fields.ts";
-import type { EngineContainer } from "./project.ts";
 
 /** Compose does not notice `docker update`. A limit of 0 is no update: an engine without cgroups discards limits. */
 function wasUpdated(actual: Fields, written: Fields): boolean {

@@ -1,7 +1,7 @@
 /** Asks Compose what `up` would do to the containers and networks that exist. */
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import { labelOf } from "../../running/docker/objects.ts";
+import { labelOf } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,
   isActive,
@@ -9,7 +9,7 @@ import {
   nameServices,
   type Project,
   selectServices,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
 import type { Invocation } from "./wanted.ts";
 
 const notice = defineNotices({

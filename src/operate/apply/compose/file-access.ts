@@ -15,12 +15,12 @@ import { originOf } from "../../../compiler/catalog/image-traits.ts";
 import { itemsAt, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+import { isRootless, runsOn } from "../../cluster/docker/info.ts";
+import type { Project } from "../../cluster/docker/project.ts";
 import { writeGrantCommand } from "../../doctor/rules/resources/unreadable-file.ts";
 import { userOf } from "../../doctor/rules/resources/unwritable-folder.ts";
-import { isRootless, runsOn } from "../../running/docker/info.ts";
 import type { Findings } from "../installer.ts";
 import type { Comparison } from "./comparison.ts";
-import type { Project } from "./project.ts";
 
 const notice = defineNotices({
   "remote-file-access": {

@@ -2,8 +2,8 @@
 import { get, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import type { Engine } from "../../running/docker/engine.ts";
-import { Failure } from "../../running/tools.ts";
+import type { Engine } from "../../cluster/docker/engine.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Refusal } from "../installer.ts";
 
 /** Podman asks for the registry of a short name, and fails without a terminal (containers/podman#11530). */

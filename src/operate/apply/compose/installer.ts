@@ -3,10 +3,18 @@
 import { layOut } from "../../../../targets/compose/layout.ts";
 import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
-import { subjectOf } from "../../doctor/analyse.ts";
-import { containerOf } from "../../doctor/collect/inspect.ts";
-import { pickCrashLines, searchedLines } from "../../running/crash-log.ts";
-import { isOneOff, projectLabel } from "../../running/docker/objects.ts";
+import { pickCrashLines, searchedLines } from "../../cluster/crash-log.ts";
+import { readProjectComponents } from "../../cluster/docker/components.ts";
+import { containerOf } from "../../cluster/docker/containers.ts";
+import { isOneOff, projectLabel } from "../../cluster/docker/objects.ts";
+import {
+  type EngineContainer,
+  isActive,
+  listStartedServices,
+  type Project,
+  takeInventory,
+} from "../../cluster/docker/project.ts";
+import { subjectOf } from "../../cluster/subject.ts";
 import type { OwnData } from "../installer.ts";
 import {
   type Destruction,
@@ -21,8 +29,7 @@ import { ProjectRecords } from "../record/docker.ts";
 import { EnvFile } from "../secrets/env-file.ts";
 import { refuseUnproven } from "../secrets/recovery.ts";
 import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
-import type { Inspected } from "../status/components.ts";
-import { readProjectComponents } from "../status/compose.ts";
+import type { Inspected } from "../status/status.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
@@ -32,13 +39,6 @@ import { listImages } from "./images.ts";
 import { ProjectLock } from "./lock.ts";
 import { planProject } from "./plan.ts";
 import { Watch } from "./progress.ts";
-import {
-  type EngineContainer,
-  isActive,
-  listStartedServices,
-  type Project,
-  takeInventory,
-} from "./project.ts";
 import { refuseQuickStart } from "./quick-start.ts";
 import { withRenewal } from "./renewal.ts";
 import { adviseOnCron, warnOfMissingSocket } from "./server.ts";

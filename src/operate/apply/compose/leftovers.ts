@@ -3,12 +3,10 @@
  * a mark, because a new label would restart the others. The proof is the name, with settings that milvusc emits.
  */
 
-import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
-import { componentNames } from "../../../compiler/catalog/products.ts";
-import { containerLabel, serviceLabel } from "../../../compiler/model/service-names.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { identityOf } from "../../doctor/system.ts";
-import { type EngineContainer, finalName, isActive } from "./project.ts";
+import { isEmittedName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
+import { type EngineContainer, isActive } from "../../cluster/docker/project.ts";
+import { identityOf } from "../../cluster/system.ts";
 
 export interface Leftovers {
   /** What must not run beside its successor, or is a way in. */
@@ -29,52 +27,6 @@ interface Circumstances {
   readonly withoutDisk: readonly string[];
   /** What a renamed service replaces. That is no pruning. */
   readonly predecessors?: readonly EngineContainer[];
-}
-
-const helperNames = ["balancer", "backup", "data-check", "prometheus", "grafana", "alertmanager"];
-
-/** Returns whether milvusc gives this name to a service of some program. */
-export function isEmittedName(service: string): boolean {
-  const component = withoutGroup(service)
-    .replace(/(?:-owner|-init)?(?:-\d+)?$/, "")
-    .replace(/^pulsar-(?:bookie|broker|zookeeper)$/, "pulsar");
-  return componentNames.includes(component) || helperNames.includes(component);
-}
-
-/** Returns whether a container has the name that follows from its labels. A copy of the labels does not. */
-export function hasComposeName({ name, project, service, raw }: EngineContainer): boolean {
-  if (raw.Config?.Labels?.[containerLabel] === finalName(name)) return true;
-
-  const stem = finalName(name).replace(/\d+$/, "");
-  return stem === `${project}-${service}-` || stem === `${project}_${service}_`;
-}
-
-/** Returns whether a container of the project was provably made from a file of milvusc. */
-export function isProvablyOurs(container: EngineContainer): boolean {
-  const { service, variables, command, hasUnlimitedLog, networks } = container;
-  if (!hasComposeName(container)) return false;
-  if (container.raw.Config?.Labels?.[serviceLabel] === service) return true;
-  if (!isEmittedName(service)) return false;
-
-  const { NO_PROXY: direct, no_proxy: lowerCase } = variables;
-  const isHardened = forbidsNewPrivileges(container) && !hasUnlimitedLog;
-  const hasOurHosts = direct?.includes(",10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,") === true;
-  const hasOurExceptions =
-    direct === lowerCase && (hasOurHosts || (direct === "*" && !hasUnlimitedLog));
-  const isRole = identityOf(container).role === "milvus";
-  const isOwnerTask = command[0] === "chown" && networks.every(({ name }) => name === "none");
-  const isBalancer = variables.HAPROXY_CFG !== undefined;
-  return hasOurExceptions || (isHardened && (isRole || isOwnerTask || isBalancer));
-}
-
-/** Returns whether a container was created with `no-new-privileges`. */
-export function forbidsNewPrivileges({ raw }: EngineContainer): boolean {
-  return raw.HostConfig?.SecurityOpt?.some(isNoNewPrivileges) === true;
-}
-
-/** Returns whether an entry of `security_opt` turns `no-new-privileges` on. */
-export function isNoNewPrivileges(option: unknown): boolean {
-  return /^no-new-privileges(?:[:=]true)?$/.test(String(option));
 }
 
 /** Returns what happens to the `orphans`: the containers of the project whose service is in none of its files. */

@@ -1,9 +1,9 @@
 /** Takes the container that src/compiler/emit/scripts/docker/lock.sh describes. */
 
-import { procedureInMarkers } from "../../doctor/collect/procedures.ts";
-import type { Engine } from "../../running/docker/engine.ts";
-import { type Inspected, projectLabel, readImages } from "../../running/docker/objects.ts";
-import { Failure } from "../../running/tools.ts";
+import type { Engine } from "../../cluster/docker/engine.ts";
+import { type Inspected, projectLabel, readImages } from "../../cluster/docker/objects.ts";
+import { procedureInMarkers } from "../../cluster/procedures.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import {
   finish,

@@ -8,8 +8,8 @@ import { type Fields, fieldsOf, isSame, without } from "../../../compiler/read/f
 import { get } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { type Network, projectLabel } from "../../running/docker/objects.ts";
-import type { EngineContainer, Inventory } from "./project.ts";
+import { type Network, projectLabel } from "../../cluster/docker/objects.ts";
+import type { EngineContainer, Inventory } from "../../cluster/docker/project.ts";
 
 /** A network that must be created anew, because an engine cannot change one. */
 export interface NetworkChange {

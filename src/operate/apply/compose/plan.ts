@@ -5,8 +5,15 @@ import { listed } from "../../../base/text/lists.ts";
 import { toolText } from "../../../base/text/shell.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
-import { isMilvus } from "../../doctor/collect/survey.ts";
-import type { Network } from "../../running/docker/objects.ts";
+import type { Network } from "../../cluster/docker/objects.ts";
+import {
+  type EngineContainer,
+  listServices,
+  nameServices,
+  type Project,
+  readServices,
+} from "../../cluster/docker/project.ts";
+import { isMilvus } from "../../cluster/docker/survey.ts";
 import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { type Installed, objectChange, type Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";
@@ -16,13 +23,6 @@ import { describeDifferences } from "./differences.ts";
 import { describeContainer } from "./leftovers.ts";
 import { findOtherUsers, isAttached, sortLeftoverNetworks } from "./networks.ts";
 import { isStarted } from "./progress.ts";
-import {
-  type EngineContainer,
-  listServices,
-  nameServices,
-  type Project,
-  readServices,
-} from "./project.ts";
 import {
   addDependents,
   recreateServices,

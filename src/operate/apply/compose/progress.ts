@@ -3,10 +3,10 @@
 import { listed } from "../../../base/text/lists.ts";
 import { formatBytes } from "../../../compiler/model/quantity.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import { killedCode } from "../../doctor/system.ts";
+import type { EngineContainer } from "../../cluster/docker/project.ts";
+import { killedCode } from "../../cluster/system.ts";
 import type { Cause, Progress } from "../installer.ts";
 import { isStore } from "./leftovers.ts";
-import type { EngineContainer } from "./project.ts";
 
 /** A container is given up after so many restarts in so many seconds, in which all that it needs was ready. */
 const crashLoop = { restarts: 3, seconds: 90 } as const;

@@ -2,9 +2,9 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { minimumVersions } from "../../../compiler/catalog/minimum-versions.ts";
 import { hasQuickStart } from "../../../compiler/model/target-settings.ts";
-import { isBefore, lacksStartInterval } from "../../running/docker/versions.ts";
+import type { Project } from "../../cluster/docker/project.ts";
+import { isBefore, lacksStartInterval } from "../../cluster/docker/versions.ts";
 import type { Refusal } from "../installer.ts";
-import type { Project } from "./project.ts";
 
 const notice = defineNotices({
   "slow-start": {

@@ -4,17 +4,17 @@ import { toolText } from "../../../base/text/shell.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import { identityOf } from "../../doctor/system.ts";
-import type { Refusal } from "../installer.ts";
-import { resolveFolder } from "../record/docker.ts";
-import { isStore, type Leftovers } from "./leftovers.ts";
 import {
   type EngineContainer,
   type Inventory,
   isActive,
   listStartedServices,
   type Project,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
+import { identityOf } from "../../cluster/system.ts";
+import type { Refusal } from "../installer.ts";
+import { resolveFolder } from "../record/docker.ts";
+import { isStore, type Leftovers } from "./leftovers.ts";
 
 /** Returns the containers of other services of the project that have the disk or the name of an emitted one. */
 export function findPredecessors(

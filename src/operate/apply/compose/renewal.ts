@@ -3,15 +3,15 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { readValidity, type Validity } from "../../../base/host/crypto.ts";
 import { formatTime } from "../../../base/host/machine.ts";
-import { readServedCertificate, servesTls } from "../../doctor/collect/inside/certificate.ts";
-import type { Exec } from "../../doctor/collect/inside/fetch.ts";
-import { settingIn } from "../../doctor/settings.ts";
-import { identityOf, servesClients } from "../../doctor/system.ts";
+import { type EngineContainer, nameServices, type Project } from "../../cluster/docker/project.ts";
+import { readServedCertificate, servesTls } from "../../cluster/inside/certificate.ts";
+import type { Exec } from "../../cluster/inside/fetch.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import { identityOf, servesClients } from "../../cluster/system.ts";
 import { type Installed, objectChange } from "../installer.ts";
 import type { Lookup } from "../secrets/store.ts";
 import { commandStep } from "../steps/step.ts";
 import type { Comparison } from "./comparison.ts";
-import { type EngineContainer, nameServices, type Project } from "./project.ts";
 
 const notice = defineNotices({
   "served-certificate": {

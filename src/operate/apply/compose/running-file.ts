@@ -8,11 +8,7 @@ import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
 import { type Fields, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { environmentOf, givenOf } from "../../doctor/files.ts";
-import { runningView } from "../../doctor/running.ts";
-import { identityOf } from "../../doctor/system.ts";
-import { type Network, projectLabel } from "../../running/docker/objects.ts";
-import { Failure } from "../../running/tools.ts";
+import { type Network, projectLabel } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,
   finalName,
@@ -20,7 +16,11 @@ import {
   listServices,
   type Project,
   readServices,
-} from "./project.ts";
+} from "../../cluster/docker/project.ts";
+import { runningView } from "../../cluster/docker/running-view.ts";
+import { environmentOf, givenOf } from "../../cluster/files.ts";
+import { identityOf } from "../../cluster/system.ts";
+import { Failure } from "../../cluster/tools.ts";
 import { readContainerName } from "./renames.ts";
 import { declareVolumes } from "./volumes.ts";
 

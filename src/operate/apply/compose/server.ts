@@ -4,8 +4,8 @@ import { printCronLines } from "../../../../targets/compose/backup.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { isPodman, runsAsUser, runsOn } from "../../running/docker/info.ts";
-import type { Project } from "./project.ts";
+import { isPodman, runsAsUser, runsOn } from "../../cluster/docker/info.ts";
+import type { Project } from "../../cluster/docker/project.ts";
 
 const notice = defineNotices({
   "missing-podman-socket": {

@@ -1,10 +1,15 @@
 /** The commands that change a Compose project. None of them deletes a volume. */
 
 import { composeUp, finalStopSeconds } from "../../../compiler/emit/steps.ts";
-import type { Network } from "../../running/docker/objects.ts";
+import type { Network } from "../../cluster/docker/objects.ts";
+import {
+  composeWords,
+  type EngineContainer,
+  type Project,
+  selectServices,
+} from "../../cluster/docker/project.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { isStore } from "./leftovers.ts";
-import { composeWords, type EngineContainer, type Project, selectServices } from "./project.ts";
 
 const idLength = 12;
 

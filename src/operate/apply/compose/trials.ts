@@ -2,8 +2,9 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { isActive, type Project } from "../../cluster/docker/project.ts";
+import { whyOf } from "../../cluster/output.ts";
 import { hasSignature } from "../../doctor/evidence/evidence.ts";
-import { whyOf } from "../../running/output.ts";
 import type { Findings } from "../installer.ts";
 import {
   adviseOnMounts,
@@ -15,7 +16,6 @@ import {
 } from "./checks.ts";
 import type { Comparison } from "./comparison.ts";
 import { listImages, pullMissingImages } from "./images.ts";
-import { isActive, type Project } from "./project.ts";
 
 const notice = defineNotices({
   "untried-ports": {

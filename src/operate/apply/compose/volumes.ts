@@ -4,11 +4,11 @@ import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts"
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Disk, View } from "../../../compiler/read/view.ts";
 import { declarationsOf } from "../../../review/changes/kinds/compose-volumes.ts";
-import { hostPath } from "../../doctor/collect/inspect.ts";
-import { projectLabel, type Volume } from "../../running/docker/objects.ts";
+import { hostPath } from "../../cluster/docker/containers.ts";
+import { projectLabel, type Volume } from "../../cluster/docker/objects.ts";
+import type { Inventory, Project } from "../../cluster/docker/project.ts";
 import type { Refusal } from "../installer.ts";
 import { resolveFolder } from "../record/docker.ts";
-import type { Inventory, Project } from "./project.ts";
 
 /** Returns the folder to which the engine has bound a volume, if any. */
 export function boundFolderOf({ Driver, Options }: Volume): string | undefined {

@@ -4,8 +4,8 @@ import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
-import { type Command, Failure } from "../../running/tools.ts";
-import { composeWords, type Project, profileOptions } from "./project.ts";
+import { composeWords, type Project, profileOptions } from "../../cluster/docker/project.ts";
+import { type Command, Failure } from "../../cluster/tools.ts";
 
 type Variables = Readonly<Record<string, string>>;
 

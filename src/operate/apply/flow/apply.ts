@@ -100,7 +100,7 @@ async function weighRestarts(
   const isRolling = plan.difference.changes.some(({ code }) => code === "rolling-restart");
   if (view.target === "compose" || !isRolling) return plan;
 
-  const { Namespace } = await import("../kubernetes/namespace.ts");
+  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { withStoreRestarts } = await import("../kubernetes/store-restarts.ts");
   const namespace = new Namespace(view, environment, installer.doctorOptions.context);
   return await withStoreRestarts(plan, view, namespace);

@@ -7,10 +7,10 @@ import {
   renderNotice,
 } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { type Failure, Interruption } from "../../cluster/tools.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport, renderSummary } from "../../doctor/report.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
-import { type Failure, Interruption } from "../../running/tools.ts";
 import { Timeout } from "../carry-out.ts";
 import { warnOfDroppedProtections } from "../record/protections.ts";
 import type { Outcome } from "../report.ts";

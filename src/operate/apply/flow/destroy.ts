@@ -1,7 +1,7 @@
 /** The procedure of `milvusc stop` and `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
 import { nameCluster } from "../../../review/changes/headings.ts";
-import { Failure } from "../../running/tools.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Destruction } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
 import { openReader } from "../procedures/reader.ts";

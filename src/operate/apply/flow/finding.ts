@@ -1,7 +1,6 @@
 /** Asks the doctor about the cluster, while `apply` waits and when it ends. */
 
-import type { LogChoice } from "../../doctor/collect/needed-logs.ts";
-import type { Diagnosis } from "../../doctor/diagnosis.ts";
+import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
 import { Run } from "../carry-out.ts";
 import type { Session } from "./session.ts";

@@ -16,7 +16,7 @@ import { warnOfOtherRelease } from "../../../review/changes/other-release.ts";
 import { isSameResolved } from "../../../review/changes/stores.ts";
 import { concernsData } from "../../../review/guard/data-warnings.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
-import { absolutePath } from "../../doctor/running.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
 import type { Plan } from "../plan.ts";
 import type { Summary } from "../record/format.ts";
 import type { Survey } from "../record/records.ts";

@@ -31,7 +31,7 @@ export async function checkSecretsInUse(
   const restartsBoth = changes.some(({ code }) => code === "changed-store-login");
   if (view.target === "compose" || presence === "none" || restartsBoth) return {};
 
-  const { Namespace } = await import("../kubernetes/namespace.ts");
+  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { checkStoreSecrets } = await import("../kubernetes/checks/store-secrets.ts");
   const namespace = new Namespace(view, environment, installer.doctorOptions.context);
   return await checkStoreSecrets(namespace, steps.length > 0 && changes.some(startsContainers));

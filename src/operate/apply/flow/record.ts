@@ -5,7 +5,7 @@ import { isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
-import { type Command, Failure } from "../../running/tools.ts";
+import { type Command, Failure } from "../../cluster/tools.ts";
 import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";

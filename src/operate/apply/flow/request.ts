@@ -5,9 +5,8 @@ import type { Notice } from "../../../base/diagnostics/notice.ts";
 import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { Limit } from "../../../review/changes/kind.ts";
-import type { LogChoice } from "../../doctor/collect/needed-logs.ts";
-import type { Diagnosis } from "../../doctor/diagnosis.ts";
-import type { Failure } from "../../running/tools.ts";
+import type { Failure } from "../../cluster/tools.ts";
+import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
 import type { Progress, Refusal } from "../installer.ts";
 
 /** A procedure has the name of the option that asks for it. */

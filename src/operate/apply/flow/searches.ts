@@ -1,6 +1,6 @@
 /** Asks the doctor again and again, until searches work or waiting is of no use. */
 
-import { limits } from "../../doctor/collect/session.ts";
+import { limits } from "../../cluster/session.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
 import type { Cause } from "../installer.ts";

@@ -3,8 +3,9 @@
 import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
-import { type Environment, Failure } from "../../running/tools.ts";
-import type { Built, Installer, Refusal } from "../installer.ts";
+import type { Built } from "../../cluster/built.ts";
+import { type Environment, Failure } from "../../cluster/tools.ts";
+import type { Installer, Refusal } from "../installer.ts";
 import { withFindings } from "../plan.ts";
 import type { Outcome, Report } from "../report.ts";
 import type { Builder, Doctor, Printer, Request } from "./request.ts";
@@ -38,7 +39,7 @@ export async function refuseDeletion({
 }: Session): Promise<Refusal | undefined> {
   if (view.target === "compose") return undefined;
 
-  const { Namespace } = await import("../kubernetes/namespace.ts");
+  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { refuseDeletedNamespace } = await import("../kubernetes/deleted-namespace.ts");
   return await refuseDeletedNamespace(
     new Namespace(view, environment, installer.doctorOptions.context),

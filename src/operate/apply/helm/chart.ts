@@ -4,11 +4,12 @@ import { chartFile } from "../../../../targets/helm/header.ts";
 import type { Ended } from "../../../base/host/machine.ts";
 import { chartName, chartRepository } from "../../../compiler/catalog/charts/index.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
-import { values as anyValues, isPending } from "../../running/helm/history.ts";
-import { parseManifest, type Release, selectUnannotated } from "../../running/helm/release.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import { errorLines, forbiddenError, unknownKindError } from "../../running/kubernetes/reader.ts";
-import { whyOf } from "../../running/output.ts";
+import type { Built } from "../../cluster/built.ts";
+import { values as anyValues, isPending } from "../../cluster/helm/history.ts";
+import { parseManifest, type Release, selectUnannotated } from "../../cluster/helm/release.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { errorLines, forbiddenError, unknownKindError } from "../../cluster/kubernetes/reader.ts";
+import { whyOf } from "../../cluster/output.ts";
 import {
   type Command,
   commandText,
@@ -16,8 +17,8 @@ import {
   failureOf,
   parseOutput,
   type Tools,
-} from "../../running/tools.ts";
-import type { Built, Refusal } from "../installer.ts";
+} from "../../cluster/tools.ts";
+import type { Refusal } from "../installer.ts";
 
 export interface Rendering {
   /** The values as Helm would store them. */

@@ -1,19 +1,19 @@
 /** The steps around `helm upgrade` for the fields that Helm alone would get wrong. */
 import { compareValues, fieldsOf, without } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { isDeploymentOf } from "../../running/helm/held-replicas.ts";
-import { holdOption } from "../../running/helm/held-values.ts";
-import type { Release } from "../../running/helm/release.ts";
+import { isDeploymentOf } from "../../cluster/helm/held-replicas.ts";
+import { holdOption } from "../../cluster/helm/held-values.ts";
+import type { Release } from "../../cluster/helm/release.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   lastAppliedKey,
-} from "../../running/kubernetes/objects.ts";
-import { hasSameRules } from "../../running/kubernetes/policies.ts";
-import { printObjects } from "../../running/kubernetes/reader.ts";
-import type { Command } from "../../running/tools.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { hasSameRules } from "../../cluster/kubernetes/policies.ts";
+import { printObjects } from "../../cluster/kubernetes/reader.ts";
+import type { Command } from "../../cluster/tools.ts";
 import { referTo, replacementStep } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { selectChanged } from "./differences.ts";

@@ -2,23 +2,24 @@
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
-import { helmCommand } from "../../running/helm/release.ts";
+import type { Built } from "../../cluster/built.ts";
+import { helmCommand } from "../../cluster/helm/release.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
-import { printObjects } from "../../running/kubernetes/reader.ts";
-import { Failure } from "../../running/tools.ts";
-import type { Built, Destruction, OwnData, Refusal } from "../installer.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { managerLabel } from "../../cluster/kubernetes/ownership.ts";
+import { printObjects } from "../../cluster/kubernetes/reader.ts";
+import { Failure } from "../../cluster/tools.ts";
+import type { Destruction, OwnData, Refusal } from "../installer.ts";
 import { isTerminating } from "../kubernetes/checks/pods.ts";
 import { readOwnObjects, refuseDataInPods, refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { viewObjects } from "../kubernetes/installed-side.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
 import { isClaim, readClaims } from "../kubernetes/pruning/claims.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
-import { managerLabel } from "../kubernetes/pruning/ownership.ts";
 import { awaitSteps, deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { asValuesFile, type Seen } from "./installed.ts";

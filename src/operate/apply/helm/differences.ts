@@ -7,7 +7,7 @@ import {
   isWorkload,
   type KubeObject,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
+} from "../../cluster/kubernetes/objects.ts";
 import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { objectChange } from "../installer.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";

@@ -3,18 +3,18 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { fieldsOf, isSame, without } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
-import { type DryRun, dryRunApply, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
+import { type DryRun, dryRunApply, withoutBookkeeping } from "../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   type KubeObject,
   lastAppliedOf,
   pluralize,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
-import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { hasSameRules, normalizeRules } from "../../cluster/kubernetes/policies.ts";
 import { changedFields, type FieldChange, inObject } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
 import { describeRestart, replacesPods } from "./differences.ts";
 import type { Seen } from "./installed.ts";
 import { markRelease } from "./leftovers.ts";

@@ -5,17 +5,17 @@
  */
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import { instanceOf } from "../../doctor/collect/pods.ts";
-import { timeOf } from "../../doctor/collect/session.ts";
-import { servesClients } from "../../doctor/system.ts";
-import type { Release } from "../../running/helm/release.ts";
+import type { Release } from "../../cluster/helm/release.ts";
+import { milvusIn } from "../../cluster/kubernetes/namespace.ts";
 import {
   conditionOf,
   findSame,
   isWorkload,
   type KubeObject,
-} from "../../running/kubernetes/objects.ts";
-import { milvusIn } from "../kubernetes/namespace.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { instanceOf } from "../../cluster/kubernetes/pods.ts";
+import { timeOf } from "../../cluster/session.ts";
+import { servesClients } from "../../cluster/system.ts";
 import { isComplete } from "../kubernetes/rollout.ts";
 
 /** How far apart the objects of one installation may have been created. */

@@ -3,12 +3,12 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
-import { hasMilvusChart, isPending } from "../../running/helm/history.ts";
-import { helmCommand, type Release, readRelease } from "../../running/helm/release.ts";
-import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { hasMilvusChart, isPending } from "../../cluster/helm/history.ts";
+import { helmCommand, type Release, readRelease } from "../../cluster/helm/release.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Refusal } from "../installer.ts";
 import { installedFile } from "../kubernetes/installed-side.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
 import { managedRefusals, otherInstallerRefusals } from "../kubernetes/refusals.ts";
 import { runningKinds } from "../kubernetes/rollout.ts";
 

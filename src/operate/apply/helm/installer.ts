@@ -2,12 +2,17 @@
 
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
-import { readManifest, readReleaseOrHistory } from "../../running/helm/release.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import type { Environment } from "../../running/tools.ts";
+import type { Built } from "../../cluster/built.ts";
+import { readManifest, readReleaseOrHistory } from "../../cluster/helm/release.ts";
+import {
+  type Namespace,
+  nameChartObjects,
+  openNamespace,
+} from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import type { Environment } from "../../cluster/tools.ts";
 import type { OwnData } from "../installer.ts";
 import {
-  type Built,
   type Destruction,
   type Findings,
   type Installed,
@@ -19,7 +24,6 @@ import {
 import { objectsOf, readApplied } from "../kubernetes/applied.ts";
 import { createPreflight, type Preflight } from "../kubernetes/checks/preflight.ts";
 import { NamespaceLock } from "../kubernetes/lock.ts";
-import { type Namespace, nameChartObjects, openNamespace } from "../kubernetes/namespace.ts";
 import { checkSecrets } from "../kubernetes/refusals.ts";
 import { progressOf, readRunning } from "../kubernetes/rollout.ts";
 import { checkSharedData } from "../kubernetes/shared-data.ts";

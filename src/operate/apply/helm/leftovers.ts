@@ -1,7 +1,8 @@
 /** Decides what happens to the live objects of a release that the chart no longer renders. */
-import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { findSame, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Refusal } from "../installer.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
 import { deletesClaims, isWayIn, mustStopFirst } from "../kubernetes/pruning/leftovers.ts";
 
 type Place = Pick<Namespace, "name" | "instance">;

@@ -8,7 +8,7 @@ import {
 import { compareValues, type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { Grace } from "../../../review/changes/stop-times.ts";
-import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { findSame, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import { changedFields, type FieldChange, inObject } from "../fields.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
 import { describeRestart } from "./differences.ts";

@@ -3,12 +3,12 @@ import { type SetUpValue, upgradeCommand } from "../../../../targets/helm/header
 import { withRepeatedLogin } from "../../../../targets/helm/stores.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { isPending } from "../../running/helm/history.ts";
-import type { Release } from "../../running/helm/release.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import { printObjects } from "../../running/kubernetes/reader.ts";
-import type { Command, Tools } from "../../running/tools.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
+import { isPending } from "../../cluster/helm/history.ts";
+import type { Release } from "../../cluster/helm/release.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { printObjects } from "../../cluster/kubernetes/reader.ts";
+import type { Command, Tools } from "../../cluster/tools.ts";
 import { deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { findChart } from "./chart.ts";

@@ -4,22 +4,23 @@ import { defineNotices, message, type Notice } from "../../../base/diagnostics/n
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
 import type { Change } from "../../../review/changes/kind.ts";
-import { type DryRun, dryRunApply } from "../../running/kubernetes/dry-run.ts";
+import { type DryRun, dryRunApply } from "../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   pluralize,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
-import { printObjects } from "../../running/kubernetes/reader.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import type { Owner } from "../../cluster/kubernetes/ownership.ts";
+import { printObjects } from "../../cluster/kubernetes/reader.ts";
 import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { isDeleted } from "../record/records.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { assembleInstalled, recoverOrphaned } from "./installed-side.ts";
-import type { Namespace } from "./namespace.ts";
 import {
   deletesClaims,
   explainProtection,
@@ -27,7 +28,6 @@ import {
   listCandidates,
   sortLeftovers,
 } from "./pruning/leftovers.ts";
-import type { Owner } from "./pruning/ownership.ts";
 import { foreignRefusals, managedRefusals } from "./refusals.ts";
 import { awaitSteps, deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
 import { forgetCount, planUpdate, type Update } from "./updates.ts";

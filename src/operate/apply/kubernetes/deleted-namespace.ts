@@ -1,8 +1,8 @@
 /** Finds out that the cluster's namespace is being deleted. Its workloads can then look unchanged for minutes. */
 
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { Refusal } from "../installer.ts";
 import { isTerminating } from "./checks/pods.ts";
-import type { Namespace } from "./namespace.ts";
 
 /** Returns undefined also for a user who may not read the Namespace. */
 export async function refuseDeletedNamespace(namespace: Namespace): Promise<Refusal | undefined> {

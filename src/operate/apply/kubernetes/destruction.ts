@@ -2,11 +2,11 @@
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { isWorkload, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { isWorkload, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Destruction, OwnData, Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";
 import { viewObjects } from "./installed-side.ts";
-import type { Namespace } from "./namespace.ts";
 import { isClaim, readClaims } from "./pruning/claims.ts";
 import {
   deletesClaims,

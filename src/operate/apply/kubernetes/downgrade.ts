@@ -6,12 +6,13 @@ import { versionOf } from "../../../compiler/read/cluster/cluster.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { known, resolvedOf } from "../../../compiler/read/value.ts";
 import { versionOf as versionOfView } from "../../../review/changes/kinds/versions.ts";
-import { conditionOf, isObserved, type KubeObject } from "../../running/kubernetes/objects.ts";
-import type { Built, Refusal } from "../installer.ts";
+import type { Built } from "../../cluster/built.ts";
+import { milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { conditionOf, isObserved, type KubeObject } from "../../cluster/kubernetes/objects.ts";
+import type { Refusal } from "../installer.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeRefusal } from "../refusals.ts";
 import { lacksImage, listStatuses, parsePodSpec, selectPods } from "./checks/pods.ts";
-import { milvusIn, type Namespace } from "./namespace.ts";
 
 /** A ReplicaSet has the template in `spec`, and a ControllerRevision in `data`. */
 const revisions = z.object({

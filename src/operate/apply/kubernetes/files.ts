@@ -2,8 +2,8 @@
 
 import { applyFile } from "../../../compiler/emit/steps.ts";
 import { startScriptFile } from "../../../compiler/model/start-script.ts";
-import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
-import type { Built } from "../installer.ts";
+import type { Built } from "../../cluster/built.ts";
+import { findSame, type KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { objectsOf } from "./applied.ts";
 

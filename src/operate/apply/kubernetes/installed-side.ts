@@ -5,7 +5,8 @@ import { fieldsOf, without } from "../../../compiler/read/fields.ts";
 import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { reader } from "../../../review/readers/k8s/reader.ts";
-import { type DryRun, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
+import { type DryRun, withoutBookkeeping } from "../../cluster/kubernetes/dry-run.ts";
+import { instanceLabel, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
@@ -13,8 +14,7 @@ import {
   lastAppliedOf,
   listReferences,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
-import { instanceLabel, type Namespace } from "./namespace.ts";
+} from "../../cluster/kubernetes/objects.ts";
 import { isStore, type Leftovers, readRole } from "./pruning/leftovers.ts";
 import { planUpdate, type Update } from "./updates.ts";
 

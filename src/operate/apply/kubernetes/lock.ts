@@ -1,9 +1,10 @@
 /** Takes the ConfigMap that src/compiler/emit/scripts/kubernetes/lock.sh describes. */
 
 import { contentHash } from "../../../base/text/hash.ts";
-import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import { Failure, failureOf } from "../../running/tools.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { procedureInNamespace } from "../../cluster/procedures.ts";
+import { Failure, failureOf } from "../../cluster/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import {
   finish,
@@ -14,7 +15,6 @@ import {
   readNamespaceRun,
   utcTime,
 } from "../locks.ts";
-import type { Namespace } from "./namespace.ts";
 
 export class NamespaceLock implements Lock {
   /** Whether the lock that this run has found is that of an `apply` which was killed. */

@@ -1,18 +1,18 @@
 /** Says how far the Milvus operator has got with a resource. */
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   conditionOf,
   isObserved,
   isWorkload,
   type KubeObject,
-} from "../../running/kubernetes/objects.ts";
-import { Failure } from "../../running/tools.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Progress } from "../installer.ts";
 import { freeRollout } from "./checks/operator-pairs.ts";
 import { listRoles, type Role, selectDeployments } from "./checks/operator-workloads.ts";
 import { parsePodSpec } from "./checks/pods.ts";
-import type { Namespace } from "./namespace.ts";
 import { progressOf, readRunning } from "./rollout.ts";
 
 /** Returns the live resource, if there is one. */

@@ -2,9 +2,11 @@
 
 import type { Files } from "../../../base/host/host.ts";
 import { applyFile } from "../../../compiler/emit/steps.ts";
-import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
-import type { Environment } from "../../running/tools.ts";
-import { type Built, type Installed, type Installer, nothingInstalled } from "../installer.ts";
+import type { Built } from "../../cluster/built.ts";
+import { type Namespace, openNamespace } from "../../cluster/kubernetes/namespace.ts";
+import { findSame, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
+import type { Environment } from "../../cluster/tools.ts";
+import { type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
@@ -21,7 +23,6 @@ import { withAdditions } from "./foreign/additions.ts";
 import { NamespaceLock } from "./lock.ts";
 import { findOverlays } from "./manifests/find-overlays.ts";
 import { refuseOverlay } from "./manifests/overlay.ts";
-import { type Namespace, openNamespace } from "./namespace.ts";
 import { readOperatorDestruction } from "./operator/destruction.ts";
 import { planObjectStore } from "./operator/object-store.ts";
 import { planRemnants } from "./operator/remnants.ts";

@@ -12,16 +12,17 @@ import { printSteps } from "../../../compiler/emit/steps.ts";
 import { isSameMark, ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { listRequiredSecrets, withoutOptional } from "../../../compiler/read/kubernetes/objects.ts";
+import type { Built } from "../../cluster/built.ts";
+import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   pluralize,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
-import type { Built, Findings, Refusal } from "../installer.ts";
-import { instanceLabel, milvusIn, type Namespace } from "./namespace.ts";
-import { managerLabel } from "./pruning/ownership.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { managerLabel } from "../../cluster/kubernetes/ownership.ts";
+import type { Findings, Refusal } from "../installer.ts";
 
 const notice = defineNotices({
   "required-objects": {

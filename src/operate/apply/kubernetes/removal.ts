@@ -1,9 +1,9 @@
 /** Makes the steps that change live objects. A function that returns a list makes no step for no objects. */
 import { listOf } from "../../../compiler/read/fields.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { makesPods } from "../steps/kubernetes.ts";
 import { identify, type Step } from "../steps/step.ts";
-import type { Namespace } from "./namespace.ts";
 
 type Place = Pick<Namespace, "name">;
 

@@ -1,12 +1,13 @@
 /** Tells whether the workloads run as their objects say. It goes by names and owners, never by labels. */
 import { fieldsOf } from "../../../compiler/read/fields.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   conditionOf,
   findSame,
   isObserved,
   isWorkload,
   type KubeObject,
-} from "../../running/kubernetes/objects.ts";
+} from "../../cluster/kubernetes/objects.ts";
 import type { Progress } from "../installer.ts";
 import { identify, type Step } from "../steps/step.ts";
 import { findCauses } from "./checks/causes.ts";
@@ -18,7 +19,6 @@ import {
   listContainers,
   selectPods,
 } from "./checks/pods.ts";
-import type { Namespace } from "./namespace.ts";
 import { hasOldLogin } from "./store-login.ts";
 import { describeUnreadyNodes, findStrandedPods, readSuspectNodes } from "./unready-nodes.ts";
 

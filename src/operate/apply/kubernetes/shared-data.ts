@@ -5,15 +5,16 @@ import { listed } from "../../../base/text/lists.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { isSameStore, shownStore } from "../../../review/changes/stores.ts";
 import { reader as operatorReader } from "../../../review/readers/operator/reader.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import { hasTimedOut, parseReading, selectServed } from "../../running/kubernetes/reader.ts";
-import { whyOf } from "../../running/output.ts";
-import type { Tools } from "../../running/tools.ts";
-import type { Built, Findings, Refusal } from "../installer.ts";
+import type { Built } from "../../cluster/built.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { instanceLabel } from "../../cluster/kubernetes/ownership.ts";
+import { hasTimedOut, parseReading, selectServed } from "../../cluster/kubernetes/reader.ts";
+import { whyOf } from "../../cluster/output.ts";
+import type { Tools } from "../../cluster/tools.ts";
+import type { Findings, Refusal } from "../installer.ts";
 import { installedFile, viewObjects } from "./installed-side.ts";
-import type { Namespace } from "./namespace.ts";
 import { readRole } from "./pruning/leftovers.ts";
-import { instanceLabel } from "./pruning/ownership.ts";
 
 const notice = defineNotices({
   "other-milvus": {

@@ -4,9 +4,9 @@
  */
 import { minioLoginVariables } from "../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
+import { minioIn } from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { findTemplate, parsePodSpec } from "./checks/pods.ts";
-import { minioIn } from "./namespace.ts";
 
 /** Returns whether the pod is a member of MinIO or Silo, and its StatefulSet now has other credentials. */
 export function hasOldLogin(pod: KubeObject, statefulSet: KubeObject): boolean {

@@ -7,11 +7,11 @@ import { restartPause, spareMembers } from "../../../compiler/survival/members.t
 import { worstRank } from "../../../review/changes/compare.ts";
 import { type Change, ranks } from "../../../review/changes/kind.ts";
 import { quoteObject } from "../../../review/changes/sentences.ts";
-import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Plan } from "../plan.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { isReady, isTerminating, selectPods } from "./checks/pods.ts";
-import type { Namespace } from "./namespace.ts";
 
 interface Restart {
   readonly change: Change;

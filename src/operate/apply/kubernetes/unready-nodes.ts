@@ -1,15 +1,15 @@
 /** Finds the pods that wait for a node which is not ready. Waiting for them is of no use. */
 import { listed } from "../../../base/text/lists.ts";
-import { kinds, type Node, type Pod } from "../../running/kubernetes/kinds.ts";
+import { kinds, type Node, type Pod } from "../../cluster/kubernetes/kinds.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   hasLostKubelet,
   nameUnreadyNodes,
   selectedNodeKey,
-} from "../../running/kubernetes/nodes.ts";
-import { conditionOf, type KubeObject } from "../../running/kubernetes/objects.ts";
-import { Failure } from "../../running/tools.ts";
+} from "../../cluster/kubernetes/nodes.ts";
+import { conditionOf, type KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { Failure } from "../../cluster/tools.ts";
 import { hasEnded, isReady } from "./checks/pods.ts";
-import type { Namespace } from "./namespace.ts";
 
 export function parseNodes(live: readonly KubeObject[]): readonly Node[] {
   return live

@@ -1,15 +1,15 @@
 /** Says how one live object changes, from the server's answer, and which step it needs besides `kubectl apply`. */
 import { ownerKey } from "../../../compiler/model/owner-mark.ts";
 import { changedPaths, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
-import { type DryRun, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
+import { type DryRun, withoutBookkeeping } from "../../cluster/kubernetes/dry-run.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   lastAppliedOf,
   titleOf,
-} from "../../running/kubernetes/objects.ts";
-import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { hasSameRules, normalizeRules } from "../../cluster/kubernetes/policies.ts";
 import { undoOperatorRewrites } from "./operator/rewrites.ts";
 import { isStore, isVanishing } from "./pruning/leftovers.ts";
 

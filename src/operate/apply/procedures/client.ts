@@ -2,24 +2,19 @@
 
 import { clientPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { databasesIn } from "../../doctor/collect/inside/contents.ts";
-import type { Exec } from "../../doctor/collect/inside/fetch.ts";
-import {
-  isLoginRejected,
-  type Result,
-  type Send,
-  senderFor,
-} from "../../doctor/collect/inside/rest.ts";
+import { databasesIn } from "../../cluster/inside/etcd-keys.ts";
+import type { Exec } from "../../cluster/inside/fetch.ts";
+import { isLoginRejected, type Result, type Send, senderFor } from "../../cluster/inside/rest.ts";
 import {
   type Client,
   defaultDatabase,
   firstApi,
   secondApi,
-} from "../../doctor/collect/inside/rest-api.ts";
-import type { Container } from "../../doctor/observations.ts";
-import { settingIn } from "../../doctor/settings.ts";
-import { identityOf, servesClients } from "../../doctor/system.ts";
-import { Failure } from "../../running/tools.ts";
+} from "../../cluster/inside/rest-api.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import { identityOf, servesClients } from "../../cluster/system.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { ProcedureReader } from "./state.ts";
 
 export const requestSeconds = 30;

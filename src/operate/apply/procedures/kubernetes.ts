@@ -6,14 +6,14 @@ import { parseBytes } from "../../../compiler/model/quantity.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
-import { containersOf } from "../../doctor/collect/pods.ts";
-import { procedureInNamespace } from "../../doctor/collect/procedures.ts";
-import type { Pod } from "../../running/kubernetes/kinds.ts";
-import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
-import { readRootPassword } from "../../running/root-password.ts";
+import type { Pod } from "../../cluster/kubernetes/kinds.ts";
+import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
+import { containersOf } from "../../cluster/kubernetes/pods.ts";
+import { procedureInNamespace } from "../../cluster/procedures.ts";
+import { readRootPassword } from "../../cluster/root-password.ts";
 import { claimsOf } from "../../scripts/kubernetes/claims.ts";
 import { chartDeployments, ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
-import { instanceLabel, milvusIn, type Namespace } from "../kubernetes/namespace.ts";
 import { isRunOver, readNamespaceRun } from "../locks.ts";
 import {
   type Copy,

@@ -1,7 +1,7 @@
 /** Logs `apply` in to the cluster's Milvus. */
 
-import { defaultLogin } from "../../running/root-password.ts";
-import { Failure } from "../../running/tools.ts";
+import { defaultLogin } from "../../cluster/root-password.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Session } from "../flow/session.ts";
 import { type Connection, connect, type NoConnection } from "./client.ts";
 import { openReader } from "./reader.ts";

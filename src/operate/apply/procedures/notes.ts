@@ -2,7 +2,7 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { Failure } from "../../running/tools.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Session } from "../flow/session.ts";
 import type { Destruction } from "../installer.ts";
 import { type Plan, withFindings } from "../plan.ts";

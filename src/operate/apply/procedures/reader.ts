@@ -20,12 +20,12 @@ async function openPlatform(
   const { engine, context } = installer.doctorOptions;
 
   if (engine === "docker" || engine === "podman") {
-    const { Engine } = await import("../../running/docker/engine.ts");
+    const { Engine } = await import("../../cluster/docker/engine.ts");
     const { readOnDocker } = await import("./docker.ts");
     return readOnDocker(view, new Engine(engine, environment));
   }
 
-  const { Namespace } = await import("../kubernetes/namespace.ts");
+  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { readOnKubernetes } = await import("./kubernetes.ts");
   return readOnKubernetes(view, new Namespace(view, environment, context));
 }

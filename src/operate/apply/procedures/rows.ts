@@ -1,7 +1,7 @@
 /** Counts the rows of each collection, and compares two counts. */
 import * as z from "zod/mini";
 import { counted } from "../../../base/text/lists.ts";
-import { errorCodes, type Request, type Result } from "../../doctor/collect/inside/rest.ts";
+import { errorCodes, type Request, type Result } from "../../cluster/inside/rest.ts";
 import {
   type Collection,
   defaultDatabase,
@@ -9,7 +9,7 @@ import {
   loadStateIn,
   namesIn,
   scratchTimeOf,
-} from "../../doctor/collect/inside/rest-api.ts";
+} from "../../cluster/inside/rest-api.ts";
 import { type Connection, requestSeconds } from "./client.ts";
 
 const number = z.coerce.number();

@@ -1,6 +1,6 @@
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { RunningScript } from "../../../base/host/script.ts";
-import { Failure, Interruption } from "../../running/tools.ts";
+import { Failure, Interruption } from "../../cluster/tools.ts";
 import { renderUpgradeScript } from "../../scripts/scripts.ts";
 import { scriptName } from "../../scripts/upgrade/commands.ts";
 import type { UpgradeJob } from "../../scripts/upgrade/job.ts";

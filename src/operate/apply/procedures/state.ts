@@ -5,9 +5,9 @@ import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { roles } from "../../../compiler/catalog/milvus/roles.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Exec } from "../../doctor/collect/inside/fetch.ts";
-import type { Container, Procedure } from "../../doctor/observations.ts";
-import type { RootPassword } from "../../running/root-password.ts";
+import type { Exec } from "../../cluster/inside/fetch.ts";
+import type { Container, Procedure } from "../../cluster/observations/observations.ts";
+import type { RootPassword } from "../../cluster/root-password.ts";
 
 /** Reads one cluster on Docker or on Kubernetes. */
 export interface ProcedureReader {

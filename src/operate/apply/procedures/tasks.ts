@@ -1,6 +1,6 @@
 /** The tasks that a script hands over to `apply`. src/operate/scripts/shell/steps.sh lists them. */
 
-import { Failure } from "../../running/tools.ts";
+import { Failure } from "../../cluster/tools.ts";
 import { createRun } from "../flow/finding.ts";
 import { recordEnd, recordStart } from "../flow/record.ts";
 import { catchFailure, isAgreed, requireSamePlan, tryOut } from "../flow/session.ts";

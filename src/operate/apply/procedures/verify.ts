@@ -1,7 +1,7 @@
 /** Asks Milvus before and after a procedure, and decides whether its rows and its login are what they should be. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { Failure } from "../../running/tools.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Conclusion } from "../flow/conclusion.ts";
 import { createRun } from "../flow/finding.ts";
 import { type Session, withSelection } from "../flow/session.ts";

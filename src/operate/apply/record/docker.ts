@@ -9,15 +9,15 @@ import { dockerLabelsOf } from "../../../compiler/model/target-settings.ts";
 import { identify } from "../../../compiler/read/cluster/commands.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { known } from "../../../compiler/read/value.ts";
-import { containerOf } from "../../doctor/collect/inspect.ts";
-import { isMilvus } from "../../doctor/collect/survey.ts";
-import type { Container } from "../../doctor/observations.ts";
-import { absolutePath } from "../../doctor/running.ts";
-import { runsOn } from "../../running/docker/info.ts";
-import { isOneOff, projectLabel, type Volume } from "../../running/docker/objects.ts";
-import { failureOf } from "../../running/tools.ts";
-import type { Project } from "../compose/project.ts";
-import { printCommand } from "../steps/print.ts";
+import { printCommand } from "../../cluster/advice.ts";
+import { containerOf } from "../../cluster/docker/containers.ts";
+import { runsOn } from "../../cluster/docker/info.ts";
+import { isOneOff, projectLabel, type Volume } from "../../cluster/docker/objects.ts";
+import type { Project } from "../../cluster/docker/project.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
+import { isMilvus } from "../../cluster/docker/survey.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { failureOf } from "../../cluster/tools.ts";
 import {
   type DataRecord,
   type DiskSummary,

@@ -2,8 +2,8 @@
 import * as z from "zod/mini";
 import { isNewerRelease, toolVersion } from "../../../base/version.ts";
 import { storeKinds } from "../../../compiler/read/view.ts";
-import { parsed } from "../../running/output.ts";
-import { type Command, Failure } from "../../running/tools.ts";
+import { parsed } from "../../cluster/output.ts";
+import { type Command, Failure } from "../../cluster/tools.ts";
 
 export const recordFormat = 1;
 

@@ -1,10 +1,10 @@
 /** Keeps the record in a ConfigMap. No workload names it, and neither Helm nor the operator knows it. */
 import * as z from "zod/mini";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { instanceOf } from "../../doctor/collect/pods.ts";
-import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
+import { instanceOf } from "../../cluster/kubernetes/pods.ts";
 import { hasEnded, isReady } from "../kubernetes/checks/pods.ts";
-import { instanceLabel, milvusIn, type Namespace } from "../kubernetes/namespace.ts";
 import { type DataRecord, parseRecord, printRecord, requireRecord } from "./format.ts";
 import {
   type ImageTag,

@@ -8,7 +8,7 @@ import {
   hasRetention,
 } from "../../../compiler/catalog/stores/retention.ts";
 import { dependencyOf } from "../../../compiler/model/queries.ts";
-import type { Built } from "../installer.ts";
+import type { Built } from "../../cluster/built.ts";
 
 const notice = defineNotices({
   "unflushed-rows": {

@@ -13,9 +13,9 @@ import { envFileOf, isSetIn, valueIn, withValue } from "../../../compiler/projec
 import { patternOf, untrackingCaveat, withPatterns } from "../../../compiler/project/gitignore.ts";
 import { exposureOf } from "../../../review/guard/secret-files.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
-import { Failure } from "../../running/tools.ts";
+import type { Project } from "../../cluster/docker/project.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Refusal } from "../codes/index.ts";
-import type { Project } from "../compose/project.ts";
 import type { Step } from "../steps/step.ts";
 import { printReset } from "./reset.ts";
 import {

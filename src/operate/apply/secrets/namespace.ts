@@ -4,10 +4,10 @@ import { listed } from "../../../base/text/lists.ts";
 import { siloKeys } from "../../../compiler/catalog/charts/silo.ts";
 import { objectKeys } from "../../../compiler/catalog/charts/traps.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
-import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
-import { Failure } from "../../running/tools.ts";
-import type { Built } from "../installer.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
+import type { Built } from "../../cluster/built.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { findSame, type KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { Failure } from "../../cluster/tools.ts";
 import { isPublicPassword } from "../record/passwords.ts";
 import { type Lookup, listGeneratedKeys, type SecretKey, type SecretStore } from "./store.ts";
 

@@ -4,7 +4,7 @@ import { generationCommands } from "../../../../targets/compose/next-steps.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { settingOf } from "../../../compiler/read/view.ts";
-import { type Project, printCompose } from "../compose/project.ts";
+import { type Project, printCompose } from "../../cluster/docker/project.ts";
 
 /** Returns the commands that generate these variables. Milvus takes a new password of root only if etcd has none. */
 export function printReset(

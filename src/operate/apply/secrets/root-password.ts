@@ -2,9 +2,9 @@
 
 import { hasFeature } from "../../../compiler/catalog/version.ts";
 import { resolvedOf, variableNamesOf } from "../../../compiler/read/value.ts";
-import { identityOf, servesClients } from "../../doctor/system.ts";
-import { findPasswordSetting } from "../../running/root-password.ts";
-import { Failure } from "../../running/tools.ts";
+import { findPasswordSetting } from "../../cluster/root-password.ts";
+import { identityOf, servesClients } from "../../cluster/system.ts";
+import { Failure } from "../../cluster/tools.ts";
 import { catchFailure, type Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";

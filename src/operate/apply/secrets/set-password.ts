@@ -4,9 +4,9 @@ import { environmentName, rootPasswordKey } from "../../../compiler/catalog/conf
 import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
-import { isLoginRejected, type Result, senderFor } from "../../doctor/collect/inside/rest.ts";
-import { identityOf, isCoordinator, servesClients } from "../../doctor/system.ts";
-import { Failure } from "../../running/tools.ts";
+import { isLoginRejected, type Result, senderFor } from "../../cluster/inside/rest.ts";
+import { identityOf, isCoordinator, servesClients } from "../../cluster/system.ts";
+import { Failure } from "../../cluster/tools.ts";
 import type { Session } from "../flow/session.ts";
 import { listOrigins, requestSeconds } from "../procedures/client.ts";
 import { openReader } from "../procedures/reader.ts";

@@ -15,7 +15,7 @@ import {
   listServices,
   type Project,
   printCompose,
-} from "../compose/project.ts";
+} from "../../cluster/docker/project.ts";
 import type { Refusal } from "../installer.ts";
 import { readVariable } from "./recovery.ts";
 

@@ -1,10 +1,20 @@
 /** Decides the state that `milvusc status` reports. It asks only Docker or Kubernetes, and never Milvus itself. */
 
-import { isStore } from "../../doctor/system.ts";
+import type { ClusterView } from "../../../review/changes/pair.ts";
+import type { Component, Running } from "../../cluster/components.ts";
+import { isStore } from "../../cluster/system.ts";
+import type { Installer } from "../installer.ts";
 import type { DataRecord, Revision } from "../record/format.ts";
 import { findValidRecord, listDisks } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
-import type { Component, Inspected } from "./components.ts";
+
+/** A cluster that is open for reading. */
+export interface Inspected extends Pick<Installer, "subject" | "tools" | "records"> {
+  /** What the cluster file deploys. */
+  readonly view: ClusterView;
+  /** Reads the containers, with as few calls as possible. */
+  readComponents(): Promise<Running>;
+}
 
 export type State = "running" | "starting" | "unhealthy" | "stopped" | "not-installed";
 

@@ -1,6 +1,6 @@
 /** Runs a step, and returns when it is done. */
-import { reportsOnlyAbsence } from "../../running/docker/engine.ts";
-import { type Command, Failure, type Tools } from "../../running/tools.ts";
+import { reportsOnlyAbsence } from "../../cluster/docker/engine.ts";
+import { type Command, Failure, type Tools } from "../../cluster/tools.ts";
 import {
   awaitDeletion,
   awaitOperator,

@@ -1,9 +1,9 @@
 /** Ends the pods of Milvus that wait for a successor although all of Milvus stops. */
 import { finalStopSeconds } from "../../../compiler/emit/steps.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import type { Tools } from "../../running/tools.ts";
+import { milvusIn } from "../../cluster/kubernetes/namespace.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import type { Tools } from "../../cluster/tools.ts";
 import { isTerminating } from "../kubernetes/checks/pods.ts";
-import { milvusIn } from "../kubernetes/namespace.ts";
 
 /**
  * A shorter grace has no effect on a pod that is stopping already. But from 2.3.1 on, Milvus exits at a second SIGTERM

@@ -5,9 +5,9 @@ import {
   type KubeObject,
   titleOf,
   wasNeverBound,
-} from "../../running/kubernetes/objects.ts";
-import { parseObjects } from "../../running/kubernetes/reader.ts";
-import { type Command, Failure, failureOf, type Tools } from "../../running/tools.ts";
+} from "../../cluster/kubernetes/objects.ts";
+import { parseObjects } from "../../cluster/kubernetes/reader.ts";
+import { type Command, Failure, failureOf, type Tools } from "../../cluster/tools.ts";
 import { stopIfAllStranded } from "../kubernetes/unready-nodes.ts";
 import { FinalStop } from "./final-stop.ts";
 import { commandsOn } from "./print.ts";

@@ -1,7 +1,7 @@
 /** Writes a step as the command that the user would type. Nothing reads that text back. */
 
-import { inContext } from "../../../base/text/shell.ts";
-import { type Command, commandText } from "../../running/tools.ts";
+import { printCommand } from "../../cluster/advice.ts";
+import type { Command } from "../../cluster/tools.ts";
 import type { ObjectId, Step } from "./step.ts";
 
 /** Returns one line. A command to paste gets the `context`, if the user has named one. */
@@ -38,11 +38,6 @@ export function printStep(step: Step, context?: string): string {
     case "script":
       return step.description;
   }
-}
-
-/** Returns a command for the user to paste. */
-export function printCommand(command: Command, context?: string): string {
-  return commandText(command[0] === "sudo" ? command : inContext(command, context));
 }
 
 /** Returns a command of kubectl for each namespace of the objects. */

@@ -1,6 +1,6 @@
 /** Defines `Step`. A step is a plain value: execute.ts runs it, and print.ts writes it. */
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import type { Command } from "../../running/tools.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import type { Command } from "../../cluster/tools.ts";
 
 /** One object of Kubernetes. With the UID that the plan saw, a step leaves a later namesake alone. */
 export interface ObjectId {

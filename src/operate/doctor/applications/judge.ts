@@ -19,10 +19,10 @@ import {
   hostMachine,
   type Milvus,
 } from "../../../compiler/rules/applications/settings.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { identityOf, isServing, type System } from "../../cluster/system.ts";
 import { type Diagnosis, failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import { ago } from "../evidence/evidence.ts";
-import type { Container } from "../observations.ts";
-import { identityOf, isServing, type System } from "../system.ts";
 import { type Failure, findFailure, findTimeOfReadiness, hasCrashed } from "./failure.ts";
 import {
   describeApplication,

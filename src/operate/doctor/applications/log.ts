@@ -6,8 +6,8 @@
 import { type ClientMatch, findClientError } from "../../../compiler/catalog/clients/match.ts";
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
 import type { Dial } from "../../../compiler/rules/applications/dials.ts";
-import type { LogEntry } from "../observations.ts";
-import type { ApplicationFacts } from "./facts.ts";
+import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
+import type { LogEntry } from "../../cluster/observations/observations.ts";
 
 /** How many lines are read, from the end. */
 export const applicationLines = 500;

@@ -3,9 +3,9 @@
 import { composeCommand } from "../../../base/text/compose.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import { get } from "../../../compiler/read/node.ts";
+import type { System } from "../../cluster/system.ts";
 import { ago } from "../evidence/evidence.ts";
 import { apply, type RemedyStep, tool, toolStep } from "../remedies.ts";
-import type { System } from "../system.ts";
 import { hasCrashed } from "./failure.ts";
 import type { Client } from "./judge.ts";
 import { describeError } from "./log.ts";

@@ -15,10 +15,17 @@ import type {
   Milvus,
 } from "../../../compiler/rules/applications/settings.ts";
 import { reader } from "../../../review/readers/compose/reader.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import {
+  isBalancer,
+  isStore,
+  type Member,
+  nameOf,
+  type System,
+  servesClients,
+} from "../../cluster/system.ts";
 import { namesOf } from "../evidence/clients.ts";
-import type { Container } from "../observations.ts";
-import { settingIn } from "../settings.ts";
-import { isBalancer, isStore, type Member, nameOf, type System, servesClients } from "../system.ts";
 import { variablesOf } from "./variables.ts";
 
 /** The observations have no passwords, only whether two agree. These words stand for two that do not. */

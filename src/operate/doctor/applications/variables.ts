@@ -9,10 +9,10 @@ import {
 } from "../../../compiler/rules/applications/login.ts";
 import { proxyVariable } from "../../../compiler/rules/applications/proxy.ts";
 import { hostMachine, type Variables } from "../../../compiler/rules/applications/settings.ts";
+import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { identityOf } from "../../cluster/system.ts";
 import { sharesLoopback } from "../evidence/clients.ts";
-import type { Container } from "../observations.ts";
-import { identityOf } from "../system.ts";
-import type { ApplicationFacts } from "./facts.ts";
 
 /** Such as `MILVUS_URI` from a Secret, whose value the doctor does not read. */
 const addressName = /MILVUS.*(?:UR[IL]|HOST|ADDR(?:ESS)?|ENDPOINT)$/i;

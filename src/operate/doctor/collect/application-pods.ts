@@ -1,14 +1,20 @@
 /** Finds the pods that name Milvus, in its namespace and in those of its clients, and reads their logs. */
 
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { kubernetesCommands } from "../../cluster/commands.ts";
 import {
   type ContainerSpec,
   kinds,
   type Pod,
   type Service,
-} from "../../running/kubernetes/kinds.ts";
-import type { KubeObject } from "../../running/kubernetes/objects.ts";
-import { oneOrList } from "../../running/kubernetes/reader.ts";
+} from "../../cluster/kubernetes/kinds.ts";
+import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { containersOf } from "../../cluster/kubernetes/pods.ts";
+import { oneOrList } from "../../cluster/kubernetes/reader.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import type { Session } from "../../cluster/session.ts";
+import { identityOf } from "../../cluster/system.ts";
 import { hasCrashed, isYoungAfterRestart } from "../applications/failure.ts";
 import { applicationLines, createApplicationLog } from "../applications/log.ts";
 import {
@@ -18,13 +24,7 @@ import {
   passwordsOf,
   selectMentioned,
 } from "../applications/variables.ts";
-import type { Container } from "../observations.ts";
-import { skipped, subject } from "../skipped-checks.ts";
-import { identityOf } from "../system.ts";
 import { mostApplications } from "./applications.ts";
-import { kubernetesCommands } from "./commands.ts";
-import { containersOf } from "./pods.ts";
-import type { Session } from "./session.ts";
 
 export interface Namespace {
   readonly name: string;

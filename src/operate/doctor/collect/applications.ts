@@ -1,9 +1,14 @@
 /** Finds the applications of a Milvus on Docker or Podman, and reads their logs. It runs nothing in them. */
 
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { readToEnd, timeOfLine } from "../../running/docker/damaged-log.ts";
-import { type Inspected, isOneOff, labelOf } from "../../running/docker/objects.ts";
-import type { ApplicationFacts } from "../applications/facts.ts";
+import { engineCommands } from "../../cluster/commands.ts";
+import { readToEnd, timeOfLine } from "../../cluster/docker/damaged-log.ts";
+import { type Inspected, isOneOff, labelOf } from "../../cluster/docker/objects.ts";
+import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { subject } from "../../cluster/observations/skipped-checks.ts";
+import type { Session } from "../../cluster/session.ts";
+import { identityOf, isBalancer, servesClients } from "../../cluster/system.ts";
 import { hasCrashed } from "../applications/failure.ts";
 import { applicationLines, createApplicationLog } from "../applications/log.ts";
 import {
@@ -16,11 +21,6 @@ import {
   variablesOf,
 } from "../applications/variables.ts";
 import { namesOf } from "../evidence/clients.ts";
-import type { Container } from "../observations.ts";
-import { subject } from "../skipped-checks.ts";
-import { identityOf, isBalancer, servesClients } from "../system.ts";
-import { engineCommands } from "./commands.ts";
-import type { Session } from "./session.ts";
 
 /** The logs of so many containers are read, those that name Milvus and those that have crashed first. */
 export const mostApplications = 60;

@@ -1,13 +1,13 @@
 /** Finds out that a namespace is being deleted, and which volumes go with it. */
 
-import { kinds } from "../../running/kubernetes/kinds.ts";
-import { kubeObject } from "../../running/kubernetes/objects.ts";
-import { oneOrList } from "../../running/kubernetes/reader.ts";
-import { parsed } from "../../running/output.ts";
-import type { Observations } from "../observations.ts";
-import { subject } from "../skipped-checks.ts";
-import { kubernetesCommands } from "./commands.ts";
-import { type Session, timeOf } from "./session.ts";
+import { kubernetesCommands } from "../../cluster/commands.ts";
+import { kinds } from "../../cluster/kubernetes/kinds.ts";
+import { kubeObject } from "../../cluster/kubernetes/objects.ts";
+import { oneOrList } from "../../cluster/kubernetes/reader.ts";
+import type { Observations } from "../../cluster/observations/observations.ts";
+import { subject } from "../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../cluster/output.ts";
+import { type Session, timeOf } from "../../cluster/session.ts";
 
 /** Returns undefined if the namespace stays, does not exist, or cannot be read. */
 export async function readDeletion(

@@ -5,23 +5,40 @@ import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { readToEnd, timeOfLine } from "../../running/docker/damaged-log.ts";
+import { engineCommands } from "../../cluster/commands.ts";
+import { containerOf } from "../../cluster/docker/containers.ts";
+import { readToEnd, timeOfLine } from "../../cluster/docker/damaged-log.ts";
 import {
   findImage,
   type Image,
   ImageList,
   type Inspected,
   readImages,
-} from "../../running/docker/objects.ts";
-import { parsed } from "../../running/output.ts";
-import { type RootPassword, readRootPassword } from "../../running/root-password.ts";
-import { givenOf } from "../files.ts";
+} from "../../cluster/docker/objects.ts";
+import { runningView } from "../../cluster/docker/running-view.ts";
+import type { Picked, Survey } from "../../cluster/docker/survey.ts";
+import { givenOf } from "../../cluster/files.ts";
+import type {
+  Container,
+  Files,
+  MachineFacts,
+  Observations,
+} from "../../cluster/observations/observations.ts";
+import { subject } from "../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../cluster/output.ts";
+import { procedureOnEngine } from "../../cluster/procedures.ts";
+import { type RootPassword, readRootPassword } from "../../cluster/root-password.ts";
+import { limits, type Session } from "../../cluster/session.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import {
+  identityOf,
+  isBalancer,
+  killedCode,
+  servesClients,
+  systemOf,
+} from "../../cluster/system.ts";
+import type { LogChoice } from "../diagnosis.ts";
 import { createDigest, linesFor } from "../logs.ts";
-import type { Container, Files, MachineFacts, Observations } from "../observations.ts";
-import { runningView } from "../running.ts";
-import { settingIn } from "../settings.ts";
-import { subject } from "../skipped-checks.ts";
-import { identityOf, isBalancer, killedCode, servesClients, systemOf } from "../system.ts";
 import {
   chooseLogs,
   listPasswords,
@@ -29,15 +46,10 @@ import {
   reduceApplication,
   selectOutsideApplications,
 } from "./applications.ts";
-import { engineCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { isFromProgram } from "./inside/login.ts";
-import { containerOf } from "./inspect.ts";
 import { factsOf, knockAtPorts, publishedBy, readLocal } from "./local.ts";
-import { givesDoubt, type LogChoice, splitLogs } from "./needed-logs.ts";
-import { procedureOnEngine } from "./procedures.ts";
-import { limits, type Session } from "./session.ts";
-import type { Picked, Survey } from "./survey.ts";
+import { givesDoubt, splitLogs } from "./needed-logs.ts";
 
 export async function observeEngine(
   survey: Survey,

@@ -1,10 +1,10 @@
 /** Asks systemd whether the engine of this machine outlives a logout and a reboot. */
 
-import { isBefore } from "../../running/docker/versions.ts";
-import { type EngineHost, startingUnits } from "../host.ts";
-import { loginctlCommands, systemctlCommands } from "./commands.ts";
-import type { Session } from "./session.ts";
-import type { Survey } from "./survey.ts";
+import { loginctlCommands, systemctlCommands } from "../../cluster/commands.ts";
+import type { Survey } from "../../cluster/docker/survey.ts";
+import { isBefore } from "../../cluster/docker/versions.ts";
+import { type EngineHost, startingUnits } from "../../cluster/observations/host.ts";
+import type { Session } from "../../cluster/session.ts";
 
 type Open = (program: string, options: readonly string[]) => Session;
 type Properties = Readonly<Record<string, string | undefined>>;

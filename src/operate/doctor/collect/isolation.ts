@@ -3,8 +3,11 @@
 import type { Ended } from "../../../base/host/machine.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
-import type { Pod } from "../../running/kubernetes/kinds.ts";
-import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
+import { filled, insideCommands } from "../../cluster/commands.ts";
+import type { Exec } from "../../cluster/inside/fetch.ts";
+import type { Pod } from "../../cluster/kubernetes/kinds.ts";
+import { findSame, type KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { instanceOf } from "../../cluster/kubernetes/pods.ts";
 import {
   coversPort,
   declaredPortsOf,
@@ -14,16 +17,13 @@ import {
   type Policy,
   readPolicy,
   rulesFor,
-} from "../../running/kubernetes/traffic.ts";
-import type { Isolation } from "../isolation.ts";
-import type { Container } from "../observations.ts";
-import { skipped, subject } from "../skipped-checks.ts";
-import { identityOf, servesClients } from "../system.ts";
-import { filled, insideCommands } from "./commands.ts";
-import type { Exec } from "./inside/fetch.ts";
+} from "../../cluster/kubernetes/traffic.ts";
+import type { Isolation } from "../../cluster/observations/isolation.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import type { Session } from "../../cluster/session.ts";
+import { identityOf, servesClients } from "../../cluster/system.ts";
 import { canRunCommands } from "./inside/inside.ts";
-import { instanceOf } from "./pods.ts";
-import type { Session } from "./session.ts";
 
 export interface Surroundings {
   readonly namespace: string;

@@ -2,37 +2,17 @@
 
 import type * as z from "zod/mini";
 import type { View } from "../../../compiler/read/view.ts";
+import { kubernetesCommands } from "../../cluster/commands.ts";
+import type { Exec } from "../../cluster/inside/fetch.ts";
 import {
   type Event,
   kinds,
   type Node,
   type Pod,
   type Workload,
-} from "../../running/kubernetes/kinds.ts";
-import { hasLoginHelper, kubeconfig } from "../../running/kubernetes/login.ts";
-import { nameUnreadyNodes, selectedNodeKey } from "../../running/kubernetes/nodes.ts";
-import { kubeObject } from "../../running/kubernetes/objects.ts";
-import { oneOrList } from "../../running/kubernetes/reader.ts";
-import { parsed } from "../../running/output.ts";
-import { type RootPassword, readRootPassword } from "../../running/root-password.ts";
-import { createDigest, linesFor } from "../logs.ts";
-import type { Container, Files, Objects, Observations } from "../observations.ts";
-import { skipped, subject } from "../skipped-checks.ts";
-import { identityOf, nameOf, systemOf } from "../system.ts";
-import { observeApplicationPods } from "./application-pods.ts";
-import { kubernetesCommands } from "./commands.ts";
-import type { Exec } from "./inside/fetch.ts";
-import { type Collected, lookInside } from "./inside/inside.ts";
-import { isFromProgram } from "./inside/login.ts";
-import { observeIsolation } from "./isolation.ts";
-import { givesDoubt, type LogChoice, selectFailing, splitLogs } from "./needed-logs.ts";
-import {
-  describeUnreadyNode,
-  locatePod,
-  readBudgets,
-  readVolumes,
-  selectMovableClaims,
-} from "./nodes.ts";
+} from "../../cluster/kubernetes/kinds.ts";
+import { nameUnreadyNodes, selectedNodeKey } from "../../cluster/kubernetes/nodes.ts";
+import { kubeObject } from "../../cluster/kubernetes/objects.ts";
 import {
   containersOf,
   hasOnlyData,
@@ -40,22 +20,36 @@ import {
   instanceOf,
   isStoppingMilvus,
   milvusRoleOf,
-} from "./pods.ts";
+} from "../../cluster/kubernetes/pods.ts";
+import { oneOrList } from "../../cluster/kubernetes/reader.ts";
+import { routesOf, serviceAt, writtenFirst } from "../../cluster/kubernetes/services.ts";
+import type {
+  Container,
+  Files,
+  Objects,
+  Observations,
+} from "../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../cluster/output.ts";
+import { procedureInNamespace } from "../../cluster/procedures.ts";
+import { type RootPassword, readRootPassword } from "../../cluster/root-password.ts";
+import { limits, type Session, timeOf } from "../../cluster/session.ts";
+import { identityOf, nameOf, systemOf } from "../../cluster/system.ts";
+import type { LogChoice } from "../diagnosis.ts";
+import { createDigest, linesFor } from "../logs.ts";
+import { observeApplicationPods } from "./application-pods.ts";
+import { type Collected, lookInside } from "./inside/inside.ts";
+import { isFromProgram } from "./inside/login.ts";
+import { observeIsolation } from "./isolation.ts";
+import { givesDoubt, selectFailing, splitLogs } from "./needed-logs.ts";
+import {
+  describeUnreadyNode,
+  locatePod,
+  readBudgets,
+  readVolumes,
+  selectMovableClaims,
+} from "./nodes.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
-import { procedureInNamespace } from "./procedures.ts";
-import { routesOf, serviceAt, writtenFirst } from "./services.ts";
-import { limits, type Session, timeOf } from "./session.ts";
-
-/** The context and namespace that kubectl uses by itself. This reads only its configuration. */
-export async function currentContext(
-  session: Session,
-): Promise<{ context?: string | undefined; namespace?: string | undefined; needsLogin: boolean }> {
-  const { output } = await session.run(kubernetesCommands.context);
-  const { data: config = {} } = kubeconfig.safeParse(parsed(output));
-  const [current] = config.contexts ?? [];
-  const needsLogin = hasLoginHelper(config, current?.name);
-  return { context: current?.name, namespace: current?.context?.namespace, needsLogin };
-}
 
 export interface Request {
   readonly platform: Observations["platform"];

@@ -1,17 +1,17 @@
 /** What only the engine's own machine can tell: its folders, its disks, and whether a published port answers. */
 
-import type { Machine } from "../../../base/host/machine.ts";
-import { isWithin, placeOf } from "../../../compiler/read/paths.ts";
+import { placeOf } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Inspected } from "../../running/docker/objects.ts";
-import type { Container, Files, MachineFacts } from "../observations.ts";
-import { absolutePath } from "../running.ts";
-import { skipped, subject } from "../skipped-checks.ts";
-import { identityOf, isBalancer } from "../system.ts";
+import { followMove } from "../../cluster/docker/containers.ts";
+import type { Inspected } from "../../cluster/docker/objects.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
+import { hasLostFiles, type Survey } from "../../cluster/docker/survey.ts";
+import type { Container, Files, MachineFacts } from "../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import type { Session } from "../../cluster/session.ts";
+import { identityOf, isBalancer } from "../../cluster/system.ts";
 import { holdsData } from "./inside/inside.ts";
-import type { Session } from "./session.ts";
-import { hasLostFiles, type Survey } from "./survey.ts";
 
 /** Fills in `answers` of the ports that the proxies and balancers of a working Milvus publish. */
 export async function knockAtPorts(
@@ -28,21 +28,6 @@ export async function knockAtPorts(
       port.answers = await machine.answers(host, port.published);
     }),
   );
-}
-
-/** Corrects the mounts. After the project's folder was renamed, they name what has moved with it by its former path. */
-export function followMove(container: Container, folder: string, machine: Machine): void {
-  const former = container.folder;
-  if (former === undefined || former === folder) return;
-  for (const mount of container.mounts) {
-    if (mount.kind !== "folder" || !isWithin(mount.source, former)) continue;
-    const moved = folder + mount.source.slice(former.length);
-    if (!machine.statusOf(moved)) continue;
-    // Only the files of the deployment have moved, and the data is still there.
-    if (machine.hasFiles(mount.source) && !machine.hasFiles(moved)) continue;
-    mount.source = moved;
-    container.hasMoved = true;
-  }
 }
 
 /** Fills in the size of its log, and corrects its mounts. */

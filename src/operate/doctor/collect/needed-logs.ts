@@ -1,15 +1,13 @@
 /** Which logs are read, and which first. Logs take most of the doctor's time, and only explain faults. */
 
 import { collectors } from "../../../compiler/model/data-check.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { limits } from "../../cluster/session.ts";
+import { identityOf, type System } from "../../cluster/system.ts";
+import type { LogChoice } from "../diagnosis.ts";
 import { hasRestarted } from "../evidence/evidence.ts";
 import { checksOf } from "../evidence/health.ts";
 import { runsDataCheck } from "../logs.ts";
-import type { Container } from "../observations.ts";
-import { identityOf, type System } from "../system.ts";
-import { limits } from "./session.ts";
-
-/** `needed` leaves most logs unread while all else is well. */
-export type LogChoice = "all" | "needed";
 
 /**
  * Returns the containers whose logs are read in any case, and the others. Milvus serves on while its stores disagree,

@@ -1,7 +1,8 @@
 /** Converts the nodes and the PersistentVolumes that `kubectl get` prints. */
 
 import { topologyKeys } from "../../../compiler/model/target-settings.ts";
-import { kinds, type Node, type Pod, type Volume } from "../../running/kubernetes/kinds.ts";
+import { kubernetesCommands } from "../../cluster/commands.ts";
+import { kinds, type Node, type Pod, type Volume } from "../../cluster/kubernetes/kinds.ts";
 import {
   admits,
   countDomains,
@@ -9,15 +10,14 @@ import {
   isNodeReady,
   matchesSelector,
   zoneOf,
-} from "../../running/kubernetes/nodes.ts";
-import { oneOrList } from "../../running/kubernetes/reader.ts";
-import { parsed } from "../../running/output.ts";
-import type { Container, Objects } from "../observations.ts";
-import type { PodPlace, UnreadyNode, VolumeReach } from "../placement.ts";
-import { subject } from "../skipped-checks.ts";
-import { kubernetesCommands } from "./commands.ts";
-import { ownerOf } from "./pods.ts";
-import { type Session, timeOf } from "./session.ts";
+} from "../../cluster/kubernetes/nodes.ts";
+import { ownerOf } from "../../cluster/kubernetes/pods.ts";
+import { oneOrList } from "../../cluster/kubernetes/reader.ts";
+import type { Container, Objects } from "../../cluster/observations/observations.ts";
+import type { PodPlace, UnreadyNode, VolumeReach } from "../../cluster/observations/placement.ts";
+import { subject } from "../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../cluster/output.ts";
+import { type Session, timeOf } from "../../cluster/session.ts";
 
 /** Returns where the pod runs, and where it could. `nodes` is undefined if they could not be listed. */
 export function locatePod({ spec = {} }: Pod, nodes: readonly Node[] | undefined): PodPlace {

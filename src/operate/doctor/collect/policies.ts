@@ -1,9 +1,9 @@
 /** Compares the network policies of the files with those of the namespace. */
 import { fieldsOf, isSame, listOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import { findSame, type KubeObject, kubeObject } from "../../running/kubernetes/objects.ts";
-import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
-import type { Objects } from "../observations.ts";
+import { findSame, type KubeObject, kubeObject } from "../../cluster/kubernetes/objects.ts";
+import { hasSameRules, normalizeRules } from "../../cluster/kubernetes/policies.ts";
+import type { Objects } from "../../cluster/observations/observations.ts";
 
 type DriftedPolicies = NonNullable<Objects["driftedPolicies"]>;
 

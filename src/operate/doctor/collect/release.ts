@@ -3,12 +3,12 @@
 import type { YamlNode } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
-import { history, isReleaseAbsent, withoutNullValues } from "../../running/helm/history.ts";
-import { parsed } from "../../running/output.ts";
-import { type Release, valueDifferences } from "../release.ts";
-import { skipped, subject } from "../skipped-checks.ts";
-import { helmCommands } from "./commands.ts";
-import { type Session, timeOf } from "./session.ts";
+import { helmCommands } from "../../cluster/commands.ts";
+import { history, isReleaseAbsent, withoutNullValues } from "../../cluster/helm/history.ts";
+import { type Release, valueDifferences } from "../../cluster/observations/release.ts";
+import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../cluster/output.ts";
+import { type Session, timeOf } from "../../cluster/session.ts";
 
 /** To Helm, this revision is the latest. */
 const latestRevision = 0;

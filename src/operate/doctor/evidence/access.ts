@@ -3,9 +3,9 @@
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { isLoopback } from "../../../compiler/model/queries.ts";
-import { isBefore } from "../../running/docker/versions.ts";
-import { settingIn } from "../settings.ts";
-import { isBalancer, type Member, type System, servesClients } from "../system.ts";
+import { isBefore } from "../../cluster/docker/versions.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import { isBalancer, type Member, type System, servesClients } from "../../cluster/system.ts";
 
 /** docs.docker.com/engine/network/port-publishing */
 const firstDockerWithClosedLoopback = "28.0.0";

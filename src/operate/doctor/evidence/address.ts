@@ -2,10 +2,17 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { clientPort, metricsPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { addressOf, frontsOf, hostAndPort } from "../../cluster/address.ts";
+import type { Objects, Route } from "../../cluster/observations/observations.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import {
+  isBalancer,
+  type Member,
+  quoteName,
+  type System,
+  servesClients,
+} from "../../cluster/system.ts";
 import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
-import type { Objects, Route } from "../observations.ts";
-import { settingIn } from "../settings.ts";
-import { isBalancer, type Member, quoteName, type System, servesClients } from "../system.ts";
 
 export interface Way extends Outcome {
   /** The container whose port does not lead to Milvus, or the Service. */
@@ -106,32 +113,6 @@ function throughPorts(member: Member): Outcome | undefined {
     `${hostAndPort(astray)} forwards to port ${astray.target} of ${quoteName(member)}, ` +
       `but Milvus listens on port ${own}`,
   );
-}
-
-function frontsOf({ members }: System): readonly Member[] {
-  return members.filter(
-    (member) => member.state === "running" && (servesClients(member) || isBalancer(member)),
-  );
-}
-
-function hostAndPort({ address, published }: Member["ports"][number]): string {
-  return `${address?.replace(/^.*:.*$/, "[$&]") ?? "localhost"}:${published}`;
-}
-
-/** Where clients reach Milvus: a port of the host, else a name on the cluster's network. */
-export function addressOf(system: System): string | undefined {
-  if (system.objects !== undefined) return system.objects.address;
-  const fronts = frontsOf(system);
-  const portOf = (member: Member): number => member.clientPort ?? clientPort;
-  const [port] = fronts.flatMap((member) =>
-    (member.boundPorts ?? member.ports).filter(
-      ({ target, published }) => target === portOf(member) && published,
-    ),
-  );
-  if (port) return hostAndPort(port);
-  const front = fronts.find(isBalancer) ?? fronts[0];
-  const network = front?.networks.findLast(({ name }) => !name.endsWith("_backend"))?.name;
-  return front && `${network === "host" ? "localhost" : front.service}:${portOf(front)}`;
 }
 
 export function hasTls({ members, running, file }: System): boolean {

@@ -1,7 +1,7 @@
 /** Whether the certificates that Milvus serves are valid. */
 
+import { type Member, milvusOf, quoteName, type System } from "../../cluster/system.ts";
 import { failed, type Outcome, passed } from "../diagnosis.ts";
-import { type Member, milvusOf, quoteName, type System } from "../system.ts";
 
 export interface Served extends NonNullable<Member["certificate"]> {
   readonly milvus: Member;

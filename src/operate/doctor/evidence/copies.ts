@@ -1,8 +1,8 @@
 /** Recognizes that a user has followed the advice to copy data out of a container that has no volume. */
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Container, Observations } from "../observations.ts";
-import { absolutePath } from "../running.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
+import type { Container, Observations } from "../../cluster/observations/observations.ts";
 
 /** Where the advice puts the copy of a folder of a container. */
 export function copyFolderOf({ name }: Container, path: string): string {

@@ -1,6 +1,6 @@
 /** Reads what the data check last said in a container's log. */
-import type { LogEntry } from "../observations.ts";
-import type { Member } from "../system.ts";
+import type { LogEntry } from "../../cluster/observations/observations.ts";
+import type { Member } from "../../cluster/system.ts";
 
 export const dataCheckPrefix = "data check: ";
 

@@ -2,8 +2,7 @@
 
 import { counted, listed } from "../../../base/text/lists.ts";
 import { type Signature, signatures } from "../../../compiler/catalog/signatures.ts";
-import { isFailure } from "../logs.ts";
-import type { Container, LogEntry } from "../observations.ts";
+import type { Container, LogEntry } from "../../cluster/observations/observations.ts";
 import {
   hasCrashedStore,
   isLooping,
@@ -11,7 +10,8 @@ import {
   type Member,
   quoteName,
   type System,
-} from "../system.ts";
+} from "../../cluster/system.ts";
+import { isFailure } from "../logs.ts";
 import { servesRequests } from "./requests.ts";
 
 export interface Sighting {

@@ -1,9 +1,9 @@
 /** How far Milvus has flushed. Each row that is newer than its collection's checkpoint may be only in the queue. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { settingIn } from "../settings.ts";
-import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
-import { milvusOf, type System } from "../system.ts";
+import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import { milvusOf, type System } from "../../cluster/system.ts";
 import { formatPeriod } from "./evidence.ts";
 import { brokenRouteOf } from "./store-routes.ts";
 

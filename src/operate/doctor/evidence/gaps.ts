@@ -2,9 +2,9 @@
 
 import { renderSubject } from "../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { type SkippedCheck, subjectOfSkipped } from "../../cluster/observations/skipped-checks.ts";
+import type { System } from "../../cluster/system.ts";
 import type { Check, Gap } from "../diagnosis.ts";
-import { type SkippedCheck, subjectOfSkipped } from "../skipped-checks.ts";
-import type { System } from "../system.ts";
 
 const questions: Readonly<Record<Check["name"], string>> = {
   health: "the health of each Milvus role",

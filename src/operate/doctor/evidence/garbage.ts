@@ -5,7 +5,7 @@ import { findKey, isReadBy } from "../../../compiler/catalog/configuration.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
-import { milvusOf, type System } from "../system.ts";
+import { milvusOf, type System } from "../../cluster/system.ts";
 
 const hour = 3600;
 

@@ -4,7 +4,7 @@ import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import { byResourceGroup, labelOf } from "../../../compiler/read/groups.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Member } from "../system.ts";
+import type { Member } from "../../cluster/system.ts";
 
 /** Milvus reports itself healthy although such a group cannot be searched. */
 export function groupsWithoutNodes(milvus: readonly Member[], file: View | undefined): string[] {

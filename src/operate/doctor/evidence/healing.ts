@@ -4,9 +4,9 @@ import { counted } from "../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../compiler/catalog/stores/minio-peers.ts";
-import type { Container } from "../observations.ts";
-import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
-import { type Member, quoteName, type System } from "../system.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import { type Member, quoteName, type System } from "../../cluster/system.ts";
 
 export const healingAdvice = {
   why:

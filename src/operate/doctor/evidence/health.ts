@@ -4,7 +4,6 @@ import { counted, listed } from "../../../base/text/lists.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
-import { type Check, failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import {
   hasChannels,
   isDialled,
@@ -15,7 +14,8 @@ import {
   type System,
   servesClients,
   storeOf,
-} from "../system.ts";
+} from "../../cluster/system.ts";
+import { type Check, failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import { wayOf } from "./address.ts";
 import { certificateOutcome } from "./certificates.ts";
 import { namesOf } from "./evidence.ts";

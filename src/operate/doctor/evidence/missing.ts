@@ -6,9 +6,9 @@ import { placeOf } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Disk, Store } from "../../../compiler/read/view.ts";
 import { checksData } from "../../../review/changes/pair.ts";
-import type { Etcd, MachineFacts } from "../observations.ts";
-import { absolutePath } from "../running.ts";
-import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
+import type { Etcd, MachineFacts } from "../../cluster/observations/observations.ts";
+import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
 import {
   isCoordinator,
   type Member,
@@ -16,7 +16,7 @@ import {
   type System,
   storeOf,
   wasStopped,
-} from "../system.ts";
+} from "../../cluster/system.ts";
 import { currentVerdictsOf } from "./data-check.ts";
 
 export interface MissingFolder {

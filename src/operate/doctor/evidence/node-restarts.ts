@@ -1,5 +1,5 @@
 /** Tells a container that went down with its node from one that crashed by itself. */
-import type { Member, System } from "../system.ts";
+import type { Member, System } from "../../cluster/system.ts";
 
 /** The runtime gives this code to each container that it no longer finds after a boot. */
 const vanishedCode = 255;

@@ -1,8 +1,8 @@
 /** Words what the doctor's own requests showed, as lines of the evidence. */
 import { counted, listed } from "../../../base/text/lists.ts";
+import type { Reads, WriteStep } from "../../cluster/observations/observations.ts";
+import { type Member, milvusOf, quoteName, type System } from "../../cluster/system.ts";
 import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
-import type { Reads, WriteStep } from "../observations.ts";
-import { type Member, milvusOf, quoteName, type System } from "../system.ts";
 
 export function listOutcome(proxies: readonly Member[]): Outcome {
   const bad = proxies.find(({ request }) => request?.outcome === "failed");

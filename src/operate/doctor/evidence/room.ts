@@ -12,10 +12,10 @@ import { groupVariable } from "../../../compiler/model/groups.ts";
 import { formatAmount } from "../../../compiler/model/quantity.ts";
 import { catalogVersion, versionOf } from "../../../compiler/read/cluster/cluster.ts";
 import { known } from "../../../compiler/read/value.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import { identityOf, type Member, milvusOf, type System } from "../../cluster/system.ts";
 import type { Room } from "../diagnosis.ts";
-import type { Container } from "../observations.ts";
-import { settingIn } from "../settings.ts";
-import { identityOf, type Member, milvusOf, type System } from "../system.ts";
 import { readsOf } from "./requests.ts";
 
 const loadingRoles = ["querynode", "streamingnode", "standalone"] as const;

@@ -5,9 +5,9 @@ import { productOf } from "../../../compiler/catalog/products.ts";
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import type { Placement } from "../../../compiler/survival/placement.ts";
 import { chartZookeepers, type Part, type Topology } from "../../../compiler/survival/topology.ts";
-import type { Goal } from "../placement.ts";
-import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
-import type { Member, System } from "../system.ts";
+import type { Goal } from "../../cluster/observations/placement.ts";
+import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
+import type { Member, System } from "../../cluster/system.ts";
 
 export function podsOfPart(part: Part, { members }: System): readonly Member[] {
   return members.filter(({ role, component, variables, state }) => {

@@ -1,9 +1,9 @@
 /** Whether Milvus outlives a logout and a reboot of the engine's host. */
 
-import { isBefore } from "../../running/docker/versions.ts";
+import { isBefore } from "../../cluster/docker/versions.ts";
+import { startingUnits } from "../../cluster/observations/host.ts";
+import { isBalancer, isStore, type Member, type System } from "../../cluster/system.ts";
 import { type Outcome, passed } from "../diagnosis.ts";
-import { startingUnits } from "../host.ts";
-import { isBalancer, isStore, type Member, type System } from "../system.ts";
 
 /** Podman 5.8.0 took `unless-stopped` too, but its unit marked them as stopped by hand (containers/podman#28328). */
 export const firstPodmanForUnlessStopped = "5.8.2";

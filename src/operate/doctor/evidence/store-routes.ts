@@ -2,8 +2,8 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { type Store, storeKinds } from "../../../compiler/read/view.ts";
-import type { StoreProbe } from "../observations.ts";
-import { isDialled, type Member, milvusOf, quoteName, type System } from "../system.ts";
+import type { StoreProbe } from "../../cluster/observations/observations.ts";
+import { isDialled, type Member, milvusOf, quoteName, type System } from "../../cluster/system.ts";
 
 export interface BrokenRoute {
   readonly milvus: Member;

@@ -1,7 +1,7 @@
 /** Whether Woodpecker keeps its log in an object store whose members must not leave in turn. */
 import { hasLogInObjects } from "../../../compiler/catalog/stores/woodpecker-log.ts";
-import { settingIn } from "../settings.ts";
-import { type Member, milvusOf, type System, storeOf } from "../system.ts";
+import { settingIn } from "../../cluster/settings.ts";
+import { type Member, milvusOf, type System, storeOf } from "../../cluster/system.ts";
 
 /** Returns the members of the object store that holds the log. Empty if the log is elsewhere, or on a single server. */
 export function unsafeLogMembersOf(system: System): readonly Member[] {

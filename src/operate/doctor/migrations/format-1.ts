@@ -4,9 +4,9 @@
  */
 
 import * as z from "zod/mini";
-import { type Container, Observations } from "../observations.ts";
-import type { SkipCode, SkippedCheck } from "../skipped-checks.ts";
-import { identityOf, nameOf } from "../system.ts";
+import { type Container, Observations } from "../../cluster/observations/observations.ts";
+import type { SkipCode, SkippedCheck } from "../../cluster/observations/skipped-checks.ts";
+import { identityOf, nameOf } from "../../cluster/system.ts";
 
 export const Format1 = z.extend(Observations, {
   observationsVersion: z.literal(1),

@@ -1,10 +1,10 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
 
 import { storeKinds } from "../../../compiler/read/view.ts";
+import { hasCrashedStore, type System } from "../../cluster/system.ts";
 import { explainShutdown } from "../evidence/startup.ts";
 import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";
 import type { SystemRule } from "../rule.ts";
-import { hasCrashedStore, type System } from "../system.ts";
 import { clashingService } from "./connections/clashing-service.ts";
 import { expiredCertificate } from "./connections/expired-certificate.ts";
 import { inheritedProxy } from "./connections/inherited-proxy.ts";

@@ -11,16 +11,16 @@ import { findDependents, parseDryRun } from "../../../../src/operate/apply/compo
 import {
   findHalfMade,
   findServicesWithoutDisk,
-  isProvablyOurs,
   sortLeftovers,
 } from "../../../../src/operate/apply/compose/leftovers.ts";
 import { sortLeftoverNetworks } from "../../../../src/operate/apply/compose/networks.ts";
 import { Watch } from "../../../../src/operate/apply/compose/progress.ts";
 import { addDependents, removeContainers } from "../../../../src/operate/apply/compose/steps.ts";
 import { printStep } from "../../../../src/operate/apply/steps/print.ts";
-import { containerOf } from "../../../../src/operate/doctor/collect/inspect.ts";
-import { pickCrashLines } from "../../../../src/operate/running/crash-log.ts";
-import { chooseEngine, Engine } from "../../../../src/operate/running/docker/engine.ts";
+import { pickCrashLines } from "../../../../src/operate/cluster/crash-log.ts";
+import { containerOf } from "../../../../src/operate/cluster/docker/containers.ts";
+import { chooseEngine, Engine } from "../../../../src/operate/cluster/docker/engine.ts";
+import { isProvablyOurs } from "../../../../src/operate/cluster/docker/ownership.ts";
 import { variable } from "../../../review/import/files.ts";
 
 const hosts = "localhost,etcd,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,";

@@ -5,7 +5,7 @@ import { Run } from "../../../../src/operate/apply/carry-out.ts";
 import { describeService } from "../../../../src/operate/apply/flow/finding.ts";
 import { reachesRank } from "../../../../src/operate/apply/plan.ts";
 import { refuseChanges } from "../../../../src/operate/apply/refusals.ts";
-import { Failure } from "../../../../src/operate/running/tools.ts";
+import { Failure } from "../../../../src/operate/cluster/tools.ts";
 import { changeKinds } from "../../../../src/review/changes/compare.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
 

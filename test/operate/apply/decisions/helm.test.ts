@@ -11,9 +11,9 @@ import {
   sortReleaseLeftovers,
 } from "../../../../src/operate/apply/helm/leftovers.ts";
 import { planPatches } from "../../../../src/operate/apply/helm/patches.ts";
-import { readRelease } from "../../../../src/operate/running/helm/release.ts";
-import { titleOf } from "../../../../src/operate/running/kubernetes/objects.ts";
-import { Tools } from "../../../../src/operate/running/tools.ts";
+import { readRelease } from "../../../../src/operate/cluster/helm/release.ts";
+import { titleOf } from "../../../../src/operate/cluster/kubernetes/objects.ts";
+import { Tools } from "../../../../src/operate/cluster/tools.ts";
 import { graceFields } from "../../../../targets/helm/header.ts";
 
 const place = { name: "apps", instance: "shop" };

@@ -5,9 +5,9 @@ import { findOverlays } from "../../../../src/operate/apply/kubernetes/manifests
 import { findObstacle } from "../../../../src/operate/apply/kubernetes/manifests/overlay.ts";
 import { findSharedData } from "../../../../src/operate/apply/kubernetes/shared-data.ts";
 import { planUpdate } from "../../../../src/operate/apply/kubernetes/updates.ts";
-import { parseErrors } from "../../../../src/operate/running/kubernetes/dry-run.ts";
-import { lastAppliedKey } from "../../../../src/operate/running/kubernetes/objects.ts";
-import { parseReading } from "../../../../src/operate/running/kubernetes/reader.ts";
+import { parseErrors } from "../../../../src/operate/cluster/kubernetes/dry-run.ts";
+import { lastAppliedKey } from "../../../../src/operate/cluster/kubernetes/objects.ts";
+import { parseReading } from "../../../../src/operate/cluster/kubernetes/reader.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
 import { emit, withMetadata } from "./objects.ts";
 

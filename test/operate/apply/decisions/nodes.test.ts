@@ -15,7 +15,7 @@ import {
   describeUnreadyNodes,
   stopIfAllStranded,
 } from "../../../../src/operate/apply/kubernetes/unready-nodes.ts";
-import { findSame } from "../../../../src/operate/running/kubernetes/objects.ts";
+import { findSame } from "../../../../src/operate/cluster/kubernetes/objects.ts";
 import { clock } from "../../doctor/milvus.ts";
 import { createCluster, createNode, statementsOf } from "../../doctor/nodes.ts";
 

@@ -11,8 +11,8 @@ import {
   emittedResources,
   sortLeftovers,
 } from "../../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
-import { decideOwnership } from "../../../../src/operate/apply/kubernetes/pruning/ownership.ts";
-import { nameResource, titleOf } from "../../../../src/operate/running/kubernetes/objects.ts";
+import { nameResource, titleOf } from "../../../../src/operate/cluster/kubernetes/objects.ts";
+import { decideOwnership } from "../../../../src/operate/cluster/kubernetes/ownership.ts";
 import { linesWith } from "../../../support/printed.ts";
 import { emit, find, ownerOf, unmarked, withMetadata } from "./objects.ts";
 

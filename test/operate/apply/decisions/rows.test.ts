@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { normalizeKey } from "../../../../src/compiler/catalog/configuration.ts";
 import { known } from "../../../../src/compiler/read/value.ts";
 import { takeBaseline, verifyResult } from "../../../../src/operate/apply/procedures/verify.ts";
-import { endOfReply } from "../../../../src/operate/doctor/collect/inside/rest.ts";
+import { endOfReply } from "../../../../src/operate/cluster/inside/rest.ts";
 
 const container = {
   Id: "1",

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Output } from "../../../../src/cli/apply/output.ts";
 import { Timeout } from "../../../../src/operate/apply/carry-out.ts";
 import { conclude } from "../../../../src/operate/apply/flow/conclusion.ts";
-import { Failure, Interruption } from "../../../../src/operate/running/tools.ts";
+import { Failure, Interruption } from "../../../../src/operate/cluster/tools.ts";
 import { compileText } from "../../../support/compile.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
 import { lastLineOf } from "../../../support/printed.ts";

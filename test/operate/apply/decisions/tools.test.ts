@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { createMachine } from "../../../../src/base/host/machine.ts";
 import { findChart } from "../../../../src/operate/apply/helm/chart.ts";
 import { viewObjects } from "../../../../src/operate/apply/kubernetes/installed-side.ts";
-import { openNamespace } from "../../../../src/operate/apply/kubernetes/namespace.ts";
-import { parseErrors } from "../../../../src/operate/running/kubernetes/dry-run.ts";
-import { Tools } from "../../../../src/operate/running/tools.ts";
+import { parseErrors } from "../../../../src/operate/cluster/kubernetes/dry-run.ts";
+import { openNamespace } from "../../../../src/operate/cluster/kubernetes/namespace.ts";
+import { Tools } from "../../../../src/operate/cluster/tools.ts";
 import { emit } from "./objects.ts";
 
 const noNamespace = 'Error from server (NotFound): namespaces "shop" not found';

@@ -1,5 +1,5 @@
 /** A standalone Milvus that knows only the password of root, with the answers that 2.6.11 gives to curl. */
-import { endOfReply } from "../../../../src/operate/doctor/collect/inside/rest.ts";
+import { endOfReply } from "../../../../src/operate/cluster/inside/rest.ts";
 
 const passwordVariable = "COMMON_SECURITY_DEFAULTROOTPASSWORD";
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createMachine } from "../../../../src/base/host/machine.ts";
-import { chooseEngine } from "../../../../src/operate/running/docker/engine.ts";
+import { chooseEngine } from "../../../../src/operate/cluster/docker/engine.ts";
 
 const source = join(import.meta.dirname, "../../../../src/compiler/emit/scripts/backup");
 

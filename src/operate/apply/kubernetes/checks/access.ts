@@ -2,11 +2,11 @@
 
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import { printObjects } from "../../../running/kubernetes/reader.ts";
-import type { Command } from "../../../running/tools.ts";
+import { type DryRunError, parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { printObjects } from "../../../cluster/kubernetes/reader.ts";
+import type { Command } from "../../../cluster/tools.ts";
 import type { Findings, Refusal } from "../../installer.ts";
-import type { Namespace } from "../namespace.ts";
 import { referTo } from "../removal.ts";
 import type { Situation } from "./situation.ts";
 

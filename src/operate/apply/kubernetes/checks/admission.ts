@@ -3,11 +3,11 @@
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import { findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
-import { parseObjects, printObjects } from "../../../running/kubernetes/reader.ts";
+import { type DryRunError, parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { parseObjects, printObjects } from "../../../cluster/kubernetes/reader.ts";
 import type { Findings, Refusal } from "../../installer.ts";
-import type { Namespace } from "../namespace.ts";
 import { startsPods } from "./planned-rollout.ts";
 import { findTemplate, parseAmount, parsePodSpec } from "./pods.ts";
 import type { Situation } from "./situation.ts";

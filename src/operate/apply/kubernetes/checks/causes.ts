@@ -4,10 +4,10 @@ import { uniqueBy } from "../../../../base/text/lists.ts";
 import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import { pickCrashLines, searchedLines } from "../../../running/crash-log.ts";
-import { conditionOf, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import { pickCrashLines, searchedLines } from "../../../cluster/crash-log.ts";
+import { minioIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { conditionOf, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import type { Cause } from "../../installer.ts";
-import { minioIn, type Namespace } from "../namespace.ts";
 import { describeUnreadyNodes } from "../unready-nodes.ts";
 import {
   type ContainerStatus,

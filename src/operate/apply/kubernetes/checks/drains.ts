@@ -5,7 +5,7 @@ import { productOf } from "../../../../compiler/catalog/products.ts";
 import type { Deployment } from "../../../../compiler/model/schema.ts";
 import { allowedEvictions, fullestDomain } from "../../../../compiler/survival/members.ts";
 import { type Part, topologyOf } from "../../../../compiler/survival/topology.ts";
-import { zoneOf } from "../../../running/kubernetes/nodes.ts";
+import { zoneOf } from "../../../cluster/kubernetes/nodes.ts";
 import type { Findings } from "../../installer.ts";
 import type { Situation } from "./situation.ts";
 import { findUsableNodes } from "./spread.ts";

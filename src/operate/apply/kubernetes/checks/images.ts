@@ -3,11 +3,11 @@
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { contentHash } from "../../../../base/text/hash.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import { parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import { conditionOf, findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
-import { printObjects } from "../../../running/kubernetes/reader.ts";
+import { parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { conditionOf, findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { printObjects } from "../../../cluster/kubernetes/reader.ts";
 import type { Findings } from "../../installer.ts";
-import type { Namespace } from "../namespace.ts";
 import { findAccount } from "./admission.ts";
 import { type Rollout, startsPods } from "./planned-rollout.ts";
 import {

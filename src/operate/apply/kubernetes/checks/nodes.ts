@@ -2,11 +2,11 @@
 
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { type Node, scheduling } from "../../../running/kubernetes/kinds.ts";
-import { listBlockingTaints, matchesSelector } from "../../../running/kubernetes/nodes.ts";
-import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import { type Node, scheduling } from "../../../cluster/kubernetes/kinds.ts";
+import { milvusIn } from "../../../cluster/kubernetes/namespace.ts";
+import { listBlockingTaints, matchesSelector } from "../../../cluster/kubernetes/nodes.ts";
+import { isWorkload, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import type { Findings } from "../../installer.ts";
-import { milvusIn } from "../namespace.ts";
 import { parseNodes } from "../unready-nodes.ts";
 import { type Rollout, startsPods, stopsReadyPod } from "./planned-rollout.ts";
 import { findTemplate, formatResource, parseAmount, parsePodSpec, sumResources } from "./pods.ts";

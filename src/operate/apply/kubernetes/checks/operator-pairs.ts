@@ -2,11 +2,12 @@
  * The operator moves query nodes from one Deployment to a second, and does nothing while a pod of either is not ready
  * (zilliztech/milvus-operator#340). `imageUpdateMode: force` would end that wait, but also stop all healthy pods.
  */
-import { conditionOf, isObserved, type KubeObject } from "../../../running/kubernetes/objects.ts";
-import type { Command } from "../../../running/tools.ts";
+
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { conditionOf, isObserved, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import type { Command } from "../../../cluster/tools.ts";
 import type { Cause, Progress } from "../../installer.ts";
 import type { Step } from "../../steps/step.ts";
-import type { Namespace } from "../namespace.ts";
 import { isLongUnready } from "../rollout.ts";
 import { type Role, selectDeployments } from "./operator-workloads.ts";
 import {

@@ -6,7 +6,7 @@ import {
   listOf,
   without,
 } from "../../../../compiler/read/fields.ts";
-import { findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import type { Rollout } from "./planned-rollout.ts";
 import { findTemplate, parsePodSpec, sumResources } from "./pods.ts";
 

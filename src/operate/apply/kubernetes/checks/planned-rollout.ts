@@ -1,6 +1,6 @@
 /** What the steps do to the pods of one workload. */
 import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
-import type { KubeObject } from "../../../running/kubernetes/objects.ts";
+import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { findTemplate } from "./pods.ts";
 
 /** A workload or a Job, before and after the steps. */

@@ -2,8 +2,8 @@
 import * as z from "zod/mini";
 import { parseQuantity } from "../../../../compiler/model/quantity.ts";
 import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
-import { conditionOf, type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
-import { Failure } from "../../../running/tools.ts";
+import { conditionOf, type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
+import { Failure } from "../../../cluster/tools.ts";
 
 // A chart renders `null` for what it leaves empty.
 const text = z.nullish(z.string());

@@ -3,8 +3,9 @@
 import { defineNotices, message, uniqueNotices } from "../../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import type { Built, Findings } from "../../installer.ts";
-import type { Namespace } from "../namespace.ts";
+import type { Built } from "../../../cluster/built.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import type { Findings } from "../../installer.ts";
 import { checkKinds, checkRights } from "./access.ts";
 import { checkAdmission } from "./admission.ts";
 import { checkDrains } from "./drains.ts";

@@ -7,7 +7,7 @@ import {
   type KubeObject,
   nameResource,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
+} from "../../../cluster/kubernetes/objects.ts";
 import type { Findings, Refusal } from "../../installer.ts";
 import { isRolledOut } from "../rollout.ts";
 import { type Rollout, startsPods } from "./planned-rollout.ts";

@@ -1,7 +1,7 @@
 /** Reads what the checks compare: the objects that the steps apply, and what the namespace has. */
-import { type DryRunError, dryRunApply } from "../../../running/kubernetes/dry-run.ts";
-import { findSame, isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
-import type { Namespace } from "../namespace.ts";
+import { type DryRunError, dryRunApply } from "../../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { findSame, isWorkload, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { runningKinds } from "../rollout.ts";
 import { predictWorkloads } from "./operator-workloads.ts";
 import { planRollout, type Rollout } from "./planned-rollout.ts";

@@ -3,7 +3,7 @@ import { defineNotices, message, type Notice } from "../../../../base/diagnostic
 import { listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
-import { type KubeObject, wasNeverBound } from "../../../running/kubernetes/objects.ts";
+import { type KubeObject, wasNeverBound } from "../../../cluster/kubernetes/objects.ts";
 import type { Findings } from "../../installer.ts";
 import { listTemplates, readDisk } from "../disks/requests.ts";
 import { isClaim } from "../pruning/claims.ts";

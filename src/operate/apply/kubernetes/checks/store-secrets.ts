@@ -6,12 +6,12 @@
 import * as z from "zod/mini";
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { containersOf, ownerOf } from "../../../doctor/collect/pods.ts";
-import { identityOf, isStore } from "../../../doctor/system.ts";
-import { kinds } from "../../../running/kubernetes/kinds.ts";
-import { type KubeObject, listReferences } from "../../../running/kubernetes/objects.ts";
+import { kinds } from "../../../cluster/kubernetes/kinds.ts";
+import { milvusIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, listReferences } from "../../../cluster/kubernetes/objects.ts";
+import { containersOf, ownerOf } from "../../../cluster/kubernetes/pods.ts";
+import { identityOf, isStore } from "../../../cluster/system.ts";
 import type { Findings } from "../../installer.ts";
-import { milvusIn, type Namespace } from "../namespace.ts";
 import { isReady, isTerminating, parsePodSpec } from "./pods.ts";
 
 const notice = defineNotices({

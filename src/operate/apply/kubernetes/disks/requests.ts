@@ -3,9 +3,9 @@ import * as z from "zod/mini";
 import { parseQuantity } from "../../../../compiler/model/quantity.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
-import { findSame, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import type { Owner } from "../../../cluster/kubernetes/ownership.ts";
 import { isClaim, sortClaims, usesClaim } from "../pruning/claims.ts";
-import type { Owner } from "../pruning/ownership.ts";
 
 export interface Disk {
   readonly size: string;

@@ -2,11 +2,11 @@
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { without } from "../../../../compiler/read/fields.ts";
-import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
-import { type KubeObject, lastAppliedKey, titleOf } from "../../../running/kubernetes/objects.ts";
+import { type DryRunError, parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, lastAppliedKey, titleOf } from "../../../cluster/kubernetes/objects.ts";
 import type { Findings, Refusal } from "../../installer.ts";
 import { identify, type Step } from "../../steps/step.ts";
-import type { Namespace } from "../namespace.ts";
 import { referTo, replacementStep } from "../removal.ts";
 
 const notice = defineNotices({

@@ -1,10 +1,10 @@
 /** Replaces PVCs that were never bound, as after a first installation with a wrong class. They hold no data. */
 import { listed } from "../../../../base/text/lists.ts";
-import { instanceOf } from "../../../doctor/collect/pods.ts";
-import { type KubeObject, titleOf, wasNeverBound } from "../../../running/kubernetes/objects.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, titleOf, wasNeverBound } from "../../../cluster/kubernetes/objects.ts";
+import { instanceOf } from "../../../cluster/kubernetes/pods.ts";
 import type { Refusal } from "../../installer.ts";
 import type { Step } from "../../steps/step.ts";
-import type { Namespace } from "../namespace.ts";
 import { deletionSteps, referTo } from "../removal.ts";
 import { type DiskRequest, hasOtherTemplate, isSmaller, readDisk } from "./requests.ts";
 import { creationSteps } from "./steps.ts";

@@ -1,13 +1,13 @@
 /** Names what others have added to the cluster: fields and autoscalers. Both stay. */
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   type KubeObject,
   lastAppliedOf,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
+} from "../../../cluster/kubernetes/objects.ts";
 import type { Installed } from "../../installer.ts";
-import type { Namespace } from "../namespace.ts";
 import { readAddedFields } from "./fields.ts";
 
 /** Returns the plan with these additions. `own` are the cluster's live objects, and `written` what we give them. */

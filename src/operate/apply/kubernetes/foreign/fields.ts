@@ -1,16 +1,16 @@
 /** Finds the fields that a person has added to our objects. kubectl and Helm keep them, so no dry run shows them. */
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { type Fields, fieldsOf, isSame, listOf } from "../../../../compiler/read/fields.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   nameResource,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
-import { parseObjects } from "../../../running/kubernetes/reader.ts";
-import { parsed } from "../../../running/output.ts";
-import type { Namespace } from "../namespace.ts";
+} from "../../../cluster/kubernetes/objects.ts";
+import { parseObjects } from "../../../cluster/kubernetes/reader.ts";
+import { parsed } from "../../../cluster/output.ts";
 
 /** The key of a map, or the fields that identify an item of a list. */
 type Path = readonly (string | Fields)[];

@@ -1,13 +1,13 @@
 /** Keeps the files' Namespace away from one that somebody else has set up. `kubectl apply` would remove its labels. */
 import { listed } from "../../../../base/text/lists.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   type KubeObject,
   lastAppliedKey,
   lastAppliedOf,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
-import type { Namespace } from "../namespace.ts";
-import { instanceLabel, managerLabel } from "../pruning/ownership.ts";
+} from "../../../cluster/kubernetes/objects.ts";
+import { instanceLabel, managerLabel } from "../../../cluster/kubernetes/ownership.ts";
 
 /** `kubectl create namespace` and Helm set these. A namespace with nothing else has nothing to lose. */
 const automaticKeys = ["kubernetes.io/metadata.name", "name", lastAppliedKey];

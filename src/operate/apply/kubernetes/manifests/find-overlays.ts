@@ -9,7 +9,7 @@ import {
 import { entriesAt, fileOf, type YamlNode } from "../../../../compiler/read/node.ts";
 import { loadYaml } from "../../../../compiler/read/yaml.ts";
 import { topOf } from "../../../../review/repository/files/sources.ts";
-import type { Built } from "../../installer.ts";
+import type { Built } from "../../../cluster/built.ts";
 
 export interface Overlay {
   /** Its kustomization.yaml and its folder, as the user would type them. */

@@ -8,12 +8,12 @@ import {
   type KubeObject,
   listReferences,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
-import { commandText, Failure, type Tools } from "../../../running/tools.ts";
+} from "../../../cluster/kubernetes/objects.ts";
+import { instanceLabel, managerLabel } from "../../../cluster/kubernetes/ownership.ts";
+import { commandText, Failure, type Tools } from "../../../cluster/tools.ts";
 import type { Refusal } from "../../installer.ts";
 import { objectsOf } from "../applied.ts";
 import { readRole } from "../pruning/leftovers.ts";
-import { instanceLabel, managerLabel } from "../pruning/ownership.ts";
 import type { Overlay } from "./find-overlays.ts";
 
 export interface Overlaid {

@@ -6,14 +6,14 @@ import { imageOf } from "../../../../compiler/catalog/images.ts";
 import { compareVersions } from "../../../../compiler/catalog/version.ts";
 import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
-import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
-import { hasTimedOut, parseReading } from "../../../running/kubernetes/reader.ts";
+import type { Built } from "../../../cluster/built.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { isWorkload, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { hasTimedOut, parseReading } from "../../../cluster/kubernetes/reader.ts";
 import { ownWorkloads } from "../../../scripts/kubernetes/own-workloads.ts";
 import { hasKeepPolicy } from "../../helm/leftovers.ts";
-import type { Built } from "../../installer.ts";
 import { commandStep, type Step } from "../../steps/step.ts";
 import { listContainers } from "../checks/pods.ts";
-import type { Namespace } from "../namespace.ts";
 import { referTo } from "../removal.ts";
 import { emptyStorePlan, planSiloKeys, type StoreChart, type StorePlan } from "./store-secret.ts";
 

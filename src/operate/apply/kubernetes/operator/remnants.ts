@@ -5,10 +5,10 @@ import { defineNotices, message, type Notice } from "../../../../base/diagnostic
 import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
-import { type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import { type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
 import { type FieldChange, objectEffect } from "../../fields.ts";
 import { commandStep, identify, type Step } from "../../steps/step.ts";
-import type { Namespace } from "../namespace.ts";
 import { deletionSteps } from "../removal.ts";
 
 const notice = defineNotices({

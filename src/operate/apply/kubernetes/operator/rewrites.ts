@@ -4,7 +4,7 @@
  */
 import { parseQuantity } from "../../../../compiler/model/quantity.ts";
 import { fieldsOf, isSame, listOf } from "../../../../compiler/read/fields.ts";
-import type { KubeObject } from "../../../running/kubernetes/objects.ts";
+import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 
 /** The operator keeps these maps as they are. */
 const untypedFields = ["config", "hookConfig", "values"];

@@ -3,11 +3,12 @@ import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { firstSiloOperator, siloKeys } from "../../../../compiler/catalog/charts/silo.ts";
 import { objectKeys } from "../../../../compiler/catalog/charts/traps.ts";
-import type { Built, Findings, Refusal } from "../../installer.ts";
+import type { Built } from "../../../cluster/built.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
+import type { Findings, Refusal } from "../../installer.ts";
 import { NamespaceSecrets } from "../../secrets/namespace.ts";
 import { includesKey, listGeneratedKeys } from "../../secrets/store.ts";
 import type { Step } from "../../steps/step.ts";
-import type { Namespace } from "../namespace.ts";
 
 const notice = defineNotices({
   "object-store-login": {

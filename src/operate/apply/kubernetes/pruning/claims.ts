@@ -2,17 +2,22 @@
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   isWorkload,
   type KubeObject,
   listReferences,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
+} from "../../../cluster/kubernetes/objects.ts";
+import {
+  componentLabel,
+  instanceLabel,
+  isComponent,
+  type Owner,
+} from "../../../cluster/kubernetes/ownership.ts";
 import { listCreatedClaims, ordinal } from "../../../scripts/kubernetes/claims.ts";
 import type { OwnData } from "../../installer.ts";
 import { isTerminating, selectPods } from "../checks/pods.ts";
-import type { Namespace } from "../namespace.ts";
-import { componentLabel, instanceLabel, isComponent, type Owner } from "./ownership.ts";
 
 const notice = defineNotices({
   "claim-users": {

@@ -4,17 +4,22 @@ import { productOf } from "../../../../compiler/catalog/products.ts";
 import { apiVersions } from "../../../../compiler/emit/kubernetes/objects.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import { storeKinds } from "../../../../compiler/read/view.ts";
+import { milvusIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   findSame,
   isWorkload,
   type KubeObject,
   nameResource,
   titleOf,
-} from "../../../running/kubernetes/objects.ts";
-import { selectServed } from "../../../running/kubernetes/reader.ts";
-import { milvusIn, type Namespace } from "../namespace.ts";
+} from "../../../cluster/kubernetes/objects.ts";
+import {
+  componentLabel,
+  decideOwnership,
+  managerLabel,
+  type Owner,
+} from "../../../cluster/kubernetes/ownership.ts";
+import { selectServed } from "../../../cluster/kubernetes/reader.ts";
 import { managerOf } from "../refusals.ts";
-import { componentLabel, decideOwnership, managerLabel, type Owner } from "./ownership.ts";
 
 const notice = defineNotices({
   "leftover-objects": {

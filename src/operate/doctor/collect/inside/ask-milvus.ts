@@ -9,18 +9,9 @@ import { hasFeature } from "../../../../compiler/catalog/version.ts";
 import { catalogVersion, versionOf } from "../../../../compiler/read/cluster/cluster.ts";
 import { known } from "../../../../compiler/read/value.ts";
 import type { View } from "../../../../compiler/read/view.ts";
-import { hasYoungNode, recoverySeconds } from "../../evidence/loaded-copies.ts";
-import type { Container } from "../../observations.ts";
-import { settingIn } from "../../settings.ts";
-import { skipped, subject } from "../../skipped-checks.ts";
-import { hasChannels, identityOf, isCoordinator, nameOf } from "../../system.ts";
-import { readServedCertificate, servesTls } from "./certificate.ts";
-import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
-import { createCaller } from "./grpc.ts";
-import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
-import { channelsOf, collectionCountOf, nodeCountOf, quotaStatesOf } from "./metrics.ts";
-import { type Connection, readCollections } from "./read-collections.ts";
-import { type Result, senderFor } from "./rest.ts";
+import { readServedCertificate, servesTls } from "../../../cluster/inside/certificate.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
+import { type Result, senderFor } from "../../../cluster/inside/rest.ts";
 import {
   type Client,
   defaultDatabase,
@@ -28,7 +19,16 @@ import {
   namesIn,
   readLimits,
   secondApi,
-} from "./rest-api.ts";
+} from "../../../cluster/inside/rest-api.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../../cluster/observations/skipped-checks.ts";
+import { settingIn } from "../../../cluster/settings.ts";
+import { hasChannels, identityOf, isCoordinator, nameOf } from "../../../cluster/system.ts";
+import { hasYoungNode, recoverySeconds } from "../../evidence/loaded-copies.ts";
+import { createCaller } from "./grpc.ts";
+import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
+import { channelsOf, collectionCountOf, nodeCountOf, quotaStatesOf } from "./metrics.ts";
+import { type Connection, readCollections } from "./read-collections.ts";
 
 export function metricsOriginOf({ variables }: Container): string {
   return `http://localhost:${Number(variables.METRICS_PORT) || metricsPort}`;

@@ -5,12 +5,12 @@ import { productOf } from "../../../../compiler/catalog/products.ts";
 import { s3PortOf } from "../../../../compiler/read/cluster/object-servers.ts";
 import { currentText, known } from "../../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../../compiler/read/view.ts";
-import { parsed } from "../../../running/output.ts";
-import type { Container } from "../../observations.ts";
-import { type Subject, skipped, subject } from "../../skipped-checks.ts";
-import { identityOf, nameOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
-import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { type Subject, skipped, subject } from "../../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../../cluster/output.ts";
+import { identityOf, nameOf } from "../../../cluster/system.ts";
 import { etcdOf } from "./metrics.ts";
 
 /** Not every store has curl, so another container asks: the first of these, which network policies let through. */

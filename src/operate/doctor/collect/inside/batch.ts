@@ -1,10 +1,10 @@
 /** Sends the commands that are due for one container in one `exec`, which costs far more than any of them. */
 import type { Ended } from "../../../../base/host/machine.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
-import type { Container } from "../../observations.ts";
-import { filled, insideCommands } from "../commands.ts";
-import type { RunOptions } from "../session.ts";
-import type { Exec } from "./fetch.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import type { Exec } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import type { RunOptions } from "../../../cluster/session.ts";
 
 interface Question {
   readonly words: readonly string[];

@@ -3,27 +3,15 @@
 import { compareText, uniqueBy } from "../../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
-import {
-  type Store,
-  settingOf,
-  unreadReasonsOf,
-  type View,
-} from "../../../../compiler/read/view.ts";
-import { parsed } from "../../../running/output.ts";
-import type { Container, Etcd } from "../../observations.ts";
-import { divergenceOf } from "../../settings.ts";
-import { skipped, subject } from "../../skipped-checks.ts";
-import { identityOf, isCoordinator, storeOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
-import type { Exec, Inside } from "./fetch.ts";
-
-/** A second Milvus in the files does not change where the first has its data. */
-function isCertain(store: Store): boolean {
-  return (
-    unreadReasonsOf({ ...store, unread: store.unread.filter(({ hides }) => hides !== "clusters") })
-      .length === 0
-  );
-}
+import type { View } from "../../../../compiler/read/view.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import { isCertain, type Keys, keysOf } from "../../../cluster/inside/etcd-keys.ts";
+import type { Exec, Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container, Etcd } from "../../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../../cluster/observations/skipped-checks.ts";
+import { parsed } from "../../../cluster/output.ts";
+import { divergenceOf } from "../../../cluster/settings.ts";
+import { identityOf, isCoordinator, storeOf } from "../../../cluster/system.ts";
 
 /** Returns what is known of `etcd`, and fills in `collections` and `hasBuckets` of the object store. */
 export async function compareContents(
@@ -70,54 +58,6 @@ async function compare(
   return knowsAll
     ? known
     : { ...known, unknownCollection, unknownSegment, ...(await readTimes(keys)) };
-}
-
-/** The names of Milvus' databases. Undefined if etcd cannot be read. */
-export async function databasesIn(
-  inside: Pick<Inside, "exec">,
-  etcd: Container | undefined,
-  view: View | undefined,
-): Promise<readonly string[] | undefined> {
-  const keys = etcd && keysOf(inside, etcd, view);
-  const values = await keys?.read(
-    insideCommands.values,
-    `${keys.meta}root-coord/database/db-info/`,
-  );
-  // Each value is a protobuf message, in which the name follows the tag of field 2 and its length.
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these bytes are the tags
-  const names = [...(values ?? "").matchAll(/\x12.{1,2}?([a-z_]\w*)\x18/gis)].map(
-    ([, name = ""]) => name,
-  );
-  return names.includes("default") ? names : undefined;
-}
-
-/** Milvus' part of an etcd. The three prefixes end with a slash. */
-interface Keys {
-  readonly root: string;
-  readonly meta: string;
-  readonly kv: string;
-  /** Undefined if etcdctl fails. */
-  read(command: readonly string[], key: string): Promise<string | undefined>;
-}
-
-/** Undefined if the root path is not certain. */
-function keysOf(
-  { exec }: Pick<Inside, "exec">,
-  etcd: Container,
-  view: View | undefined,
-): Keys | undefined {
-  const store = storeOf(view, "metadata");
-  if (view === undefined || store?.placement !== "deployed" || !isCertain(store)) return undefined;
-  const root = `${currentText(store.names.prefix)}/`;
-  return {
-    root,
-    meta: `${root}${currentText(settingOf(view, "etcd.metaSubPath")) || "meta"}/`,
-    kv: `${root}${currentText(settingOf(view, "etcd.kvSubPath")) || "kv"}/`,
-    async read(command, key) {
-      const { status, output } = await exec(etcd, filled(command, [key]));
-      return status === 0 ? output.trim() : undefined;
-    },
-  };
 }
 
 /** Who is registered, and the oldest collection with a segment and with a file. */

@@ -5,11 +5,11 @@ import { commandVariable } from "../../../../compiler/model/start-script.ts";
 import { syncsFolders } from "../../../../compiler/read/cluster/sync.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
 import type { View } from "../../../../compiler/read/view.ts";
-import type { Container } from "../../observations.ts";
-import { subject } from "../../skipped-checks.ts";
-import { identityOf, nameOf, storeOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
-import type { Inside } from "./fetch.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { subject } from "../../../cluster/observations/skipped-checks.ts";
+import { identityOf, nameOf, storeOf } from "../../../cluster/system.ts";
 
 /** Fills in `unsyncedFolders`. */
 export async function readFolderSync(

@@ -4,10 +4,10 @@
  */
 
 import { shellWord } from "../../../../base/text/shell.ts";
-import { whyOf } from "../../../running/output.ts";
-import type { Container } from "../../observations.ts";
-import { insideCommands } from "../commands.ts";
-import type { Inside } from "./fetch.ts";
+import { insideCommands } from "../../../cluster/commands.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { whyOf } from "../../../cluster/output.ts";
 import { decodeMessage, encodeMessage, type Fields, type Message } from "./protobuf.ts";
 
 export interface Call {

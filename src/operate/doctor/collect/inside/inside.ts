@@ -2,22 +2,23 @@
 
 import type { Ended } from "../../../../base/host/machine.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import { databasesIn } from "../../../cluster/inside/etcd-keys.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import type { Client } from "../../../cluster/inside/rest-api.ts";
+import type { Container, Observations } from "../../../cluster/observations/observations.ts";
+import { subject } from "../../../cluster/observations/skipped-checks.ts";
+import type { Session } from "../../../cluster/session.ts";
+import { identityOf, nameOf, servesClients, storeOf } from "../../../cluster/system.ts";
 import { loadingRoleOf } from "../../evidence/room.ts";
-import type { Container, Observations } from "../../observations.ts";
-import { subject } from "../../skipped-checks.ts";
-import { identityOf, nameOf, servesClients, storeOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
-import type { Session } from "../session.ts";
 import { askClientPort, askCollections, askMetricsPort, type FindDatabases } from "./ask-milvus.ts";
 import { askEmbeddedEtcd, askEtcd, askObjectStore, askPort } from "./ask-stores.ts";
 import { inBatches } from "./batch.ts";
-import { compareContents, databasesIn } from "./contents.ts";
-import type { Inside } from "./fetch.ts";
+import { compareContents } from "./contents.ts";
 import { readFolderSync } from "./folder-sync.ts";
 import { compareDisks, readHealStatus } from "./object-parts.ts";
 import { probeStores } from "./probe-stores.ts";
 import { readLocalDisk, readMemory } from "./read-room.ts";
-import type { Client } from "./rest-api.ts";
 import { readStartScript } from "./start-script.ts";
 
 /** What a collector returns. */

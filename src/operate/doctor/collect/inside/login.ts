@@ -1,11 +1,11 @@
 /** Chooses the doctor's login, and finds out what Milvus makes of it. */
 
 import { readStamp } from "../../../../compiler/emit/stamp.ts";
-import { defaultLogin, type RootPassword } from "../../../running/root-password.ts";
-import type { ClientRequest } from "../../client-request.ts";
-import type { Container, Files } from "../../observations.ts";
-import type { Inside } from "./fetch.ts";
-import { isDisliked, isLoginRejected, type Result } from "./rest.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import { isDisliked, isLoginRejected, type Result } from "../../../cluster/inside/rest.ts";
+import type { ClientRequest } from "../../../cluster/observations/client-request.ts";
+import type { Container, Files } from "../../../cluster/observations/observations.ts";
+import { defaultLogin, type RootPassword } from "../../../cluster/root-password.ts";
 
 export interface Login {
   readonly token: string | undefined;

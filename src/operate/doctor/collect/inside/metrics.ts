@@ -1,6 +1,6 @@
 /** Reads what `/metrics` of etcd and of Milvus print. */
 import type { MetricName } from "../../../../compiler/catalog/milvus/exported-metrics.ts";
-import type { Channels, Container, Etcd } from "../../observations.ts";
+import type { Channels, Container, Etcd } from "../../../cluster/observations/observations.ts";
 
 interface Sample {
   readonly labels: Readonly<Record<string, string>>;

@@ -5,13 +5,13 @@ import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { healFiles, isOneErasureSet } from "../../../../compiler/catalog/stores/healing.ts";
 import { parityOf } from "../../../../compiler/catalog/stores/object-stores.ts";
 import { expandRanges } from "../../../../compiler/read/cluster/commands.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../../cluster/observations/skipped-checks.ts";
+import { limits } from "../../../cluster/session.ts";
+import { identityOf, nameOf } from "../../../cluster/system.ts";
 import { healsItself } from "../../evidence/healing.ts";
-import type { Container } from "../../observations.ts";
-import { skipped, subject } from "../../skipped-checks.ts";
-import { identityOf, nameOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
-import { limits } from "../session.ts";
-import type { Inside } from "./fetch.ts";
 
 interface Listing {
   readonly member: Container;

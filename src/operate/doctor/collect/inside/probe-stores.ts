@@ -3,11 +3,11 @@
 import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
 import { isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
+import type { Container, StoreProbe } from "../../../cluster/observations/observations.ts";
+import { subject } from "../../../cluster/observations/skipped-checks.ts";
+import { nameOf } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/clients.ts";
-import type { Container, StoreProbe } from "../../observations.ts";
-import { subject } from "../../skipped-checks.ts";
-import { nameOf } from "../../system.ts";
-import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { type DialledStore, listStores, storesDialledBy } from "./store-addresses.ts";
 
 /** Fills in `probes`. The replicas of a workload have one configuration and one set of labels, so one of them asks. */

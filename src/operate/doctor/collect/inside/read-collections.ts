@@ -2,12 +2,7 @@
 
 import { compareText } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import type { Container, Reads } from "../../observations.ts";
-import { identityOf } from "../../system.ts";
-import type { Session } from "../session.ts";
-import type { Caller } from "./grpc.ts";
-import { listLoads, readCopies } from "./read-copies.ts";
-import { errorCodes, type Request, type Result } from "./rest.ts";
+import { errorCodes, type Request, type Result } from "../../../cluster/inside/rest.ts";
 import {
   type Client,
   type Collection,
@@ -18,7 +13,12 @@ import {
   namesIn,
   readLimits,
   scratchTimeOf,
-} from "./rest-api.ts";
+} from "../../../cluster/inside/rest-api.ts";
+import type { Container, Reads } from "../../../cluster/observations/observations.ts";
+import type { Session } from "../../../cluster/session.ts";
+import { identityOf } from "../../../cluster/system.ts";
+import type { Caller } from "./grpc.ts";
+import { listLoads, readCopies } from "./read-copies.ts";
 import { callInTurns, sendInTurns } from "./turns.ts";
 
 /** A Milvus that has listed the collections of its default database. */

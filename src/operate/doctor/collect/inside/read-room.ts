@@ -2,14 +2,14 @@
 
 import { crowdedRoles, leastShare } from "../../../../compiler/catalog/milvus/headroom.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import { fetchFrom, type Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { skipped, subject } from "../../../cluster/observations/skipped-checks.ts";
+import { settingIn } from "../../../cluster/settings.ts";
+import { identityOf, nameOf } from "../../../cluster/system.ts";
 import { memoryOf } from "../../evidence/room.ts";
-import type { Container } from "../../observations.ts";
-import { settingIn } from "../../settings.ts";
-import { skipped, subject } from "../../skipped-checks.ts";
-import { identityOf, nameOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
 import { metricsOriginOf } from "./ask-milvus.ts";
-import { fetchFrom, type Inside } from "./fetch.ts";
 import { memoryUsesOf } from "./metrics.ts";
 
 const memoryFiles = {

@@ -1,11 +1,11 @@
 /** Finds out whether the data check runs under Helm or the operator, where Milvus also starts without it. */
 
 import { leadsToDataCheck, startFolders } from "../../../../compiler/model/start-script.ts";
-import type { Container } from "../../observations.ts";
-import { subject } from "../../skipped-checks.ts";
-import { nameOf } from "../../system.ts";
-import { insideCommands } from "../commands.ts";
-import type { Inside } from "./fetch.ts";
+import { insideCommands } from "../../../cluster/commands.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { subject } from "../../../cluster/observations/skipped-checks.ts";
+import { nameOf } from "../../../cluster/system.ts";
 
 /**
  * Fills in `lacksDataCheck`. The check keeps a process next to Milvus. Neither the log nor the folder would tell: the

@@ -25,11 +25,11 @@ import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
 import { currentText, known } from "../../../../compiler/read/value.ts";
 import type { Store, View, Workload } from "../../../../compiler/read/view.ts";
 import { loadYaml } from "../../../../compiler/read/yaml.ts";
-import type { Container } from "../../observations.ts";
-import { settingsOf } from "../../settings.ts";
-import { identityOf } from "../../system.ts";
-import { filled, insideCommands } from "../commands.ts";
-import type { Inside } from "./fetch.ts";
+import { filled, insideCommands } from "../../../cluster/commands.ts";
+import type { Inside } from "../../../cluster/inside/fetch.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { settingsOf } from "../../../cluster/settings.ts";
+import { identityOf } from "../../../cluster/system.ts";
 
 export interface DialledStore extends Pick<Store, "kind" | "product"> {
   /** Each as `host:port`. Empty if the configuration could not be read, or if Milvus may dial something else. */

@@ -1,9 +1,7 @@
 /** `doctor --write`: takes a scratch collection from its creation to a search, and drops it. */
 
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import type { Write, WriteStep } from "../../observations.ts";
-import type { Session } from "../session.ts";
-import { errorCodes, type Request, type Result } from "./rest.ts";
+import { errorCodes, type Request, type Result } from "../../../cluster/inside/rest.ts";
 import {
   type Client,
   type Collection,
@@ -14,7 +12,9 @@ import {
   scratchFields,
   scratchName,
   scratchTimeOf,
-} from "./rest-api.ts";
+} from "../../../cluster/inside/rest-api.ts";
+import type { Write, WriteStep } from "../../../cluster/observations/observations.ts";
+import type { Session } from "../../../cluster/session.ts";
 
 export const writeLimits = {
   requestSeconds: 30,

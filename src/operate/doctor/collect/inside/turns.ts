@@ -1,9 +1,9 @@
 /** Asks Milvus about many collections, in turns that each fit into the time of one command. */
 
-import type { Session } from "../session.ts";
+import type { Send } from "../../../cluster/inside/rest.ts";
+import { readLimits } from "../../../cluster/inside/rest-api.ts";
+import type { Session } from "../../../cluster/session.ts";
 import type { Caller } from "./grpc.ts";
-import type { Send } from "./rest.ts";
-import { readLimits } from "./rest-api.ts";
 
 type Ask<Question, Answer> = (
   questions: readonly Question[],

@@ -1,8 +1,8 @@
 import { shellWord } from "../../../../base/text/shell.ts";
+import { quoteName } from "../../../cluster/system.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { quoteName } from "../../system.ts";
 
 export const clashingService = defineSystemRule({
   code: "clashing-service",

@@ -1,9 +1,9 @@
 import { counted } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 import { describeServed, isValid, listServed, type Served } from "../../evidence/certificates.ts";
 import { applyProgram, isKubernetes, type RemedyStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import type { Member, System } from "../../system.ts";
 
 const daySeconds = 86_400;
 

@@ -1,9 +1,9 @@
 import { listed } from "../../../../base/text/lists.ts";
+import { proxyVariable } from "../../../cluster/docker/running-view.ts";
+import { isStore, type Member, milvusOf, quoteName } from "../../../cluster/system.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { proxyVariable } from "../../running.ts";
-import { isStore, type Member, milvusOf, quoteName } from "../../system.ts";
 
 export const inheritedProxy = defineSystemRule({
   code: "inherited-proxy",

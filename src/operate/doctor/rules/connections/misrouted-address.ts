@@ -1,9 +1,9 @@
 import { shellWord } from "../../../../base/text/shell.ts";
+import { isBalancer, isServing } from "../../../cluster/system.ts";
 import { wayOf } from "../../evidence/address.ts";
 import { isSettling } from "../../evidence/health.ts";
 import { apply, isKubernetes, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isBalancer, isServing } from "../../system.ts";
 
 /** A balancer sends nothing to a proxy until some of its own checks have passed. */
 const balancerSeconds = 20;

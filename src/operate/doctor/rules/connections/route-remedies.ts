@@ -2,9 +2,9 @@
 
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
 import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
+import type { System } from "../../../cluster/system.ts";
 import { type BrokenRoute, portOf, serversOf } from "../../evidence/store-routes.ts";
 import { apply, applyProgram, isKubernetes, type RemedyStep, toolStep } from "../../remedies.ts";
-import type { System } from "../../system.ts";
 
 interface Remedy {
   readonly help: string | undefined;

@@ -1,13 +1,13 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { dialsOf } from "../../../../compiler/read/shared-names.ts";
 import type { ForeignStore } from "../../../../review/changes/platform.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { type Member, milvusOf, type System } from "../../../cluster/system.ts";
 import { reclaim } from "../../../platforms/compose/reclaim.ts";
 import { verdictsOf } from "../../evidence/data-check.ts";
 import { contentsOf } from "../../evidence/missing.ts";
-import type { Container } from "../../observations.ts";
 import { editAndBuild, plainStep, tool } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type Member, milvusOf, type System } from "../../system.ts";
 
 interface Shadow extends ForeignStore {
   readonly milvus: Member;

@@ -4,12 +4,6 @@ import { isOwnHost } from "../../../../compiler/model/hosts.ts";
 import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import { type Store, storeKinds } from "../../../../compiler/read/view.ts";
-import { namesOf as hostNames, sharesLoopback } from "../../evidence/clients.ts";
-import { describe, logged, type Sighting, stateOf } from "../../evidence/evidence.ts";
-import { type BrokenRoute, provenRouteOf, serversOf } from "../../evidence/store-routes.ts";
-import { isCancellation } from "../../logs.ts";
-import { apply, isKubernetes, logs, toolStep } from "../../remedies.ts";
-import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import {
   identityOf,
   type Member,
@@ -17,7 +11,13 @@ import {
   quoteName,
   type System,
   storeOf,
-} from "../../system.ts";
+} from "../../../cluster/system.ts";
+import { namesOf as hostNames, sharesLoopback } from "../../evidence/clients.ts";
+import { describe, logged, type Sighting, stateOf } from "../../evidence/evidence.ts";
+import { type BrokenRoute, provenRouteOf, serversOf } from "../../evidence/store-routes.ts";
+import { isCancellation } from "../../logs.ts";
+import { apply, isKubernetes, logs, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { remedyOf } from "./route-remedies.ts";
 
 /** Why a Milvus on Docker or Podman cannot reach any address of a store. Undefined if it may. */

@@ -1,10 +1,10 @@
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { resolvedOf } from "../../../../compiler/read/value.ts";
+import { type Member, milvusOf } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { isKubernetes } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type Member, milvusOf } from "../../system.ts";
 
 /** A webhook may change the registry of an image, so only the tag counts. */
 function tagOf(image: string | undefined): string | undefined {

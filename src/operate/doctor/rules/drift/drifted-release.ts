@@ -1,10 +1,10 @@
 import { get } from "../../../../compiler/read/node.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
-import { findRollbackTarget } from "../../../running/helm/history.ts";
-import { describeDifference } from "../../release.ts";
+import { findRollbackTarget } from "../../../cluster/helm/history.ts";
+import { describeDifference } from "../../../cluster/observations/release.ts";
+import type { System } from "../../../cluster/system.ts";
 import { helmStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import type { System } from "../../system.ts";
 
 const mostLines = 20;
 

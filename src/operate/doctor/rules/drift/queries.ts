@@ -1,6 +1,6 @@
 /** What several rules of this folder ask. */
 import type { Change } from "../../../../review/changes/kind.ts";
-import type { System } from "../../system.ts";
+import type { System } from "../../../cluster/system.ts";
 
 export function lineFor({ at, object }: Change, { file }: System): Change["at"] {
   return at?.source.text

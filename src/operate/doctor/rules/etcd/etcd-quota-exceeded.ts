@@ -1,8 +1,9 @@
 import { shellWord } from "../../../../base/text/shell.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { etcdOption } from "../../../../compiler/read/cluster/commands.ts";
+import type { Etcd } from "../../../cluster/observations/observations.ts";
+import { type Member, milvusOf, type System } from "../../../cluster/system.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
-import type { Etcd } from "../../observations.ts";
 import {
   apply,
   editAndBuild,
@@ -12,7 +13,6 @@ import {
   storageHead,
 } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type Member, milvusOf, type System } from "../../system.ts";
 import { serversOf } from "./queries.ts";
 
 /** Compacting drops old revisions, and defragmenting gives their space back. Both keep all keys. */

@@ -1,4 +1,4 @@
-import { type Member, quoteName, type System } from "../../system.ts";
+import { type Member, quoteName, type System } from "../../../cluster/system.ts";
 
 /** The members of etcd, or the Milvus that embeds it. */
 export function serversOf({ members }: System): readonly Member[] {

@@ -1,7 +1,7 @@
 /** The commands that replace a member of etcd on Kubernetes. The other members run until it is back. */
 import { shellWord } from "../../../../base/text/shell.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 import { chained, exec, plainStep, type RemedyStep, toolStep } from "../../remedies.ts";
-import type { Member, System } from "../../system.ts";
 
 const stateFlag = "initial-cluster-state";
 const stateVariable = "ETCD_INITIAL_CLUSTER_STATE";

@@ -1,7 +1,7 @@
 import { listed } from "../../../../base/text/lists.ts";
-import type { Container } from "../../observations.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import { milvusOf } from "../../../cluster/system.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf } from "../../system.ts";
 
 /** The session of a container that was replaced lasts until its lease ends. */
 const leaseSeconds = 90;

@@ -1,3 +1,4 @@
+import { isUnwell, milvusOf } from "../../../cluster/system.ts";
 import {
   describe,
   hasRestarted,
@@ -10,7 +11,6 @@ import {
 import { endedWithNode } from "../../evidence/node-restarts.ts";
 import { onEach, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isUnwell, milvusOf } from "../../system.ts";
 import { fasterDisk, serversOf, syncText } from "./queries.ts";
 
 const prevention = `${fasterDisk} To let Milvus tolerate longer stalls, raise \`common.session.ttl\`.`;

@@ -1,6 +1,6 @@
 /** What several rules of this folder ask. */
-import type { Objects } from "../../observations.ts";
-import type { Member, System } from "../../system.ts";
+import type { Objects } from "../../../cluster/observations/observations.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 
 /** How long a provisioner, an autoscaler or a controller may take before waiting for it is a fault. */
 export const patienceSeconds = 60;

@@ -1,5 +1,5 @@
+import { milvusOf, quoteName } from "../../../cluster/system.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { milvusOf, quoteName } from "../../system.ts";
 
 export const unusableRootPassword = defineSystemRule({
   code: "unusable-root-password",

@@ -1,3 +1,4 @@
+import { type EngineHost, startingUnits } from "../../../cluster/observations/host.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import {
   findUnrestarted,
@@ -5,7 +6,6 @@ import {
   listBootPolicies,
   listNeeded,
 } from "../../evidence/startup.ts";
-import { type EngineHost, startingUnits } from "../../host.ts";
 import { edit, plainStep, type RemedyStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 

@@ -1,9 +1,9 @@
 import { minimumVersions } from "../../../../compiler/catalog/minimum-versions.ts";
 import { get } from "../../../../compiler/read/node.ts";
-import { isBefore } from "../../../running/docker/versions.ts";
+import { isBefore } from "../../../cluster/docker/versions.ts";
+import { isServing } from "../../../cluster/system.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
-import { isServing } from "../../system.ts";
 
 const firstInlineConfigs = "2.23.1";
 

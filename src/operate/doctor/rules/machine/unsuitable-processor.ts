@@ -1,8 +1,8 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { get } from "../../../../compiler/read/node.ts";
+import { isServing, isUnwell, type Member, quoteName } from "../../../cluster/system.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isServing, isUnwell, type Member, quoteName } from "../../system.ts";
 import { imageLine } from "./queries.ts";
 
 export const unsuitableProcessor = defineSystemRule({

@@ -1,6 +1,6 @@
+import { milvusOf } from "../../../cluster/system.ts";
 import { logged } from "../../evidence/evidence.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
-import { milvusOf } from "../../system.ts";
 import { imageLine } from "./queries.ts";
 
 export const unsupportedPageSize = defineSystemRule({

@@ -1,11 +1,11 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
+import type { Budget } from "../../../cluster/observations/placement.ts";
+import { isStore, type Member, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { unsafeLogMembersOf } from "../../evidence/woodpecker.ts";
-import type { Budget } from "../../placement.ts";
 import { type RemedyStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { isStore, type Member, type System } from "../../system.ts";
 import { findStranded } from "./stranded-volume.ts";
 import { claimsOf } from "./volumes.ts";
 

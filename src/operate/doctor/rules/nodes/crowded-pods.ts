@@ -4,13 +4,13 @@ import { causeText, hasPart } from "../../../../compiler/rules/survival/wording.
 import { domainsOf, type Failure } from "../../../../compiler/survival/failures.ts";
 import { fullestDomain } from "../../../../compiler/survival/members.ts";
 import { findCrowdings, type Surplus } from "../../../../compiler/survival/placement.ts";
+import type { Goal } from "../../../cluster/observations/placement.ts";
+import { isStore, type Member, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { podsOfPart, readPlacement, topologyOfGoal } from "../../evidence/spread.ts";
 import { unsafeLogMembersOf } from "../../evidence/woodpecker.ts";
-import type { Goal } from "../../placement.ts";
 import { chained, onEach, type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { isStore, type Member, type System } from "../../system.ts";
 import { canStartEmpty, claimsOf, recipe, renewalSteps } from "./volumes.ts";
 
 /** The pods of one part in a crowded host or zone. */

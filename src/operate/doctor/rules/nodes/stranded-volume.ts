@@ -1,10 +1,10 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { fullestDomain } from "../../../../compiler/survival/members.ts";
+import { isStore, type Member, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { chained, type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { isStore, type Member, type System } from "../../system.ts";
 import { eventOf } from "../kubernetes/queries.ts";
 import {
   beforeNextDrain,

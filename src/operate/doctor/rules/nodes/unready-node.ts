@@ -1,10 +1,10 @@
 import { counted, listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
+import type { UnreadyNode } from "../../../cluster/observations/placement.ts";
+import type { System } from "../../../cluster/system.ts";
 import { ago } from "../../evidence/evidence.ts";
-import type { UnreadyNode } from "../../placement.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import type { System } from "../../system.ts";
 import { replicasOf, unreadyHelp } from "./volumes.ts";
 
 export const unreadyNode = defineSystemRule({

@@ -1,9 +1,9 @@
 /** Whether a pod can do without its volumes, and the commands that give it new ones. */
 import { shellWord } from "../../../../base/text/shell.ts";
 import { spareMembers } from "../../../../compiler/survival/members.ts";
-import type { Objects } from "../../observations.ts";
+import type { Objects } from "../../../cluster/observations/observations.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 import { onEach, type RemedyStep, toolStep } from "../../remedies.ts";
-import type { Member, System } from "../../system.ts";
 
 export type Claim = Objects["claims"][number];
 

@@ -1,10 +1,10 @@
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { isCheckFile } from "../../../../compiler/read/cluster/data-check.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 import { namesOf, stateOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import type { Member, System } from "../../system.ts";
 
 /** Returns the files that a container reads from another checkout. Data that has stayed there is `drifted-data`. */
 function findFormerFiles(

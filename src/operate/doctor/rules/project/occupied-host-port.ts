@@ -1,11 +1,11 @@
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import type { Port } from "../../../../compiler/read/view.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
+import type { System } from "../../../cluster/system.ts";
 import { hasSignature } from "../../evidence/evidence.ts";
-import type { Container } from "../../observations.ts";
 import { apply, editAndBuild, onEach, plainStep, tool } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import type { System } from "../../system.ts";
 
 function overlaps(one: string | undefined, other: string | undefined): boolean {
   const isAny = (address = ""): boolean => ["", "0.0.0.0", "::"].includes(address);

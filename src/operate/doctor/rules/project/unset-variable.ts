@@ -1,7 +1,7 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { leavesOf } from "../../../../compiler/read/node.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
-import { environmentOf } from "../../files.ts";
+import { environmentOf } from "../../../cluster/files.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 
 export const unsetVariable = defineSystemRule({

@@ -1,8 +1,8 @@
 import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
+import { settingIn } from "../../../cluster/settings.ts";
+import { milvusOf } from "../../../cluster/system.ts";
 import { quotaStatesOf } from "../../evidence/requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { settingIn } from "../../settings.ts";
-import { milvusOf } from "../../system.ts";
 
 const diskQuota = "quotaAndLimits.limitWriting.diskProtection.diskQuota";
 

@@ -5,13 +5,13 @@ import { familyOf, isLikeMinio } from "../../../../compiler/catalog/products.ts"
 import { reserveName } from "../../../../compiler/catalog/stores/reserve.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
+import { absolutePath } from "../../../cluster/docker/running-view.ts";
+import type { Space } from "../../../cluster/observations/observations.ts";
+import { type Member, quoteName, type System } from "../../../cluster/system.ts";
 import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence/evidence.ts";
-import type { Space } from "../../observations.ts";
 import { exec, isKubernetes, onEach, type RemedyStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { absolutePath } from "../../running.ts";
 import { hasDataInMemory } from "../../safeguard.ts";
-import { type Member, quoteName, type System } from "../../system.ts";
 import { holdsMessages, isLowOnSpace, mebibyte } from "./queries.ts";
 
 interface Disk {

@@ -1,8 +1,8 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { quoteName } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { quoteName } from "../../system.ts";
 import { mebibyte } from "./queries.ts";
 
 export const growingLog = defineSystemRule({

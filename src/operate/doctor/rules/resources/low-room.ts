@@ -1,4 +1,5 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { type Member, milvusOf, quoteName, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import {
   describeFill,
@@ -10,7 +11,6 @@ import {
 } from "../../evidence/room.ts";
 import { edit, writeSetting } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type Member, milvusOf, quoteName, type System } from "../../system.ts";
 import { adviseOnMemory, isLowOnSpace, memorySpanOf } from "./queries.ts";
 
 const gibibyte = 2 ** 30;

@@ -1,11 +1,17 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import {
+  isLooping,
+  isUnwell,
+  type Member,
+  quoteName,
+  type System,
+} from "../../../cluster/system.ts";
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";
 import { listIncomplete, recoverySeconds } from "../../evidence/loaded-copies.ts";
 import { readsOf } from "../../evidence/requests.ts";
 import { loadingRoleOf } from "../../evidence/room.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { isLooping, isUnwell, type Member, quoteName, type System } from "../../system.ts";
 import { endedSilently } from "../state/queries.ts";
 import { adviseOnMemory, mebibyte, memorySpanOf } from "./queries.ts";
 

@@ -1,7 +1,8 @@
 import type { Span } from "../../../../base/text/source.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import type { Space } from "../../../cluster/observations/observations.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 import { memoryOf } from "../../evidence/room.ts";
-import type { Space } from "../../observations.ts";
 import {
   apply,
   applyProgram,
@@ -11,7 +12,6 @@ import {
   writeSetting,
 } from "../../remedies.ts";
 import { serviceSpanOf } from "../../rule.ts";
-import type { Member, System } from "../../system.ts";
 
 export const mebibyte = 2 ** 20;
 

@@ -1,8 +1,8 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { type Member, milvusOf, quoteName } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { describeFill, findFullNodes, isSwapping, memoryOf } from "../../evidence/room.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { type Member, milvusOf, quoteName } from "../../system.ts";
 import { adviseOnMemory, memorySpanOf } from "./queries.ts";
 
 const adviceWithRoom =

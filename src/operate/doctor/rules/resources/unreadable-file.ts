@@ -1,10 +1,10 @@
 import { pathWord } from "../../../../base/text/shell.ts";
 import { findLine } from "../../../../compiler/catalog/version.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
+import type { Member, System } from "../../../cluster/system.ts";
 import { hasSignature, loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { plainStep, restart } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
-import type { Member, System } from "../../system.ts";
 
 export const unreadableFile = defineSystemRule({
   code: "unreadable-file",

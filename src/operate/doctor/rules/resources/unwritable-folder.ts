@@ -7,11 +7,11 @@ import { textAt } from "../../../../compiler/read/node.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../../compiler/read/view.ts";
+import { absolutePath } from "../../../cluster/docker/running-view.ts";
+import { isStore, type Member, quoteName, type System } from "../../../cluster/system.ts";
 import { describe, loggedByUnready, quoted } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, logs, plainStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.ts";
-import { absolutePath } from "../../running.ts";
-import { isStore, type Member, quoteName, type System } from "../../system.ts";
 import { denialByDisk, denialsOfDisk } from "../stores/queries.ts";
 import { findUnreadablePath } from "./unreadable-file.ts";
 

@@ -1,8 +1,8 @@
 import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
+import { divergenceOf } from "../../../cluster/settings.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { apply, applyProgram } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { divergenceOf } from "../../settings.ts";
 
 export const divergentRole = defineSystemRule({
   code: "divergent-role",

@@ -1,6 +1,7 @@
 import { type ClientErrorKind, clientErrors } from "../../../../compiler/catalog/clients/errors.ts";
 import { adviseAddress } from "../../../../compiler/rules/applications/address.ts";
 import { loginIn } from "../../../../compiler/rules/applications/login.ts";
+import type { System } from "../../../cluster/system.ts";
 import type { Failure } from "../../applications/failure.ts";
 import { type Client, guessCause, judgeApplications } from "../../applications/judge.ts";
 import {
@@ -13,7 +14,6 @@ import {
 import { listFronts } from "../../applications/sides.ts";
 import { logs, type RemedyStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import type { System } from "../../system.ts";
 
 interface Remedy {
   readonly help: string;

@@ -7,6 +7,7 @@ import {
   type Fault,
   faultMessages,
 } from "../../../../compiler/rules/applications/faults.ts";
+import type { System } from "../../../cluster/system.ts";
 import { type Client, judgeApplications } from "../../applications/judge.ts";
 import {
   describeEvidence,
@@ -17,7 +18,6 @@ import {
 import { asWritten } from "../../applications/sides.ts";
 import { type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule } from "../../rule.ts";
-import type { System } from "../../system.ts";
 
 export const misdirectedClient = defineSystemRule({
   code: "misdirected-client",

@@ -1,3 +1,4 @@
+import { isUnwell, type Member, milvusOf } from "../../../cluster/system.ts";
 import {
   dataCheckPrefix,
   explainVerdict,
@@ -8,7 +9,6 @@ import { stateOf } from "../../evidence/evidence.ts";
 import { describeUnsyncedObjects } from "../../evidence/power-cut.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isUnwell, type Member, milvusOf } from "../../system.ts";
 
 /** A refusal holds, also over restarts, until the check says something else or Milvus itself logs a line. */
 function refusalOf(member: Member): (Verdict & { readonly member: Member }) | undefined {

@@ -1,7 +1,7 @@
+import { milvusOf } from "../../../cluster/system.ts";
 import { tellingLines } from "../../evidence/evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf } from "../../system.ts";
 
 export const failedWrite = defineSystemRule({
   code: "failed-write",

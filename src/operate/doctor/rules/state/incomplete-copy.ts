@@ -1,10 +1,10 @@
+import { milvusOf } from "../../../cluster/system.ts";
 import { stateOf } from "../../evidence/evidence.ts";
 import { isSettling } from "../../evidence/health.ts";
 import { holdsCopies, listIncomplete } from "../../evidence/loaded-copies.ts";
 import { collectionNames, readsOf } from "../../evidence/requests.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf } from "../../system.ts";
 
 export const incompleteCopy = defineSystemRule({
   code: "incomplete-copy",

@@ -1,10 +1,10 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import type { LogEntry } from "../../../cluster/observations/observations.ts";
+import { killedCode, type Member, type System, stopText } from "../../../cluster/system.ts";
 import { hasSignature } from "../../evidence/evidence.ts";
 import { endedWithNode } from "../../evidence/node-restarts.ts";
 import { isCancellation, isFailure } from "../../logs.ts";
-import type { LogEntry } from "../../observations.ts";
 import { plainStep, type RemedyStep } from "../../remedies.ts";
-import { killedCode, type Member, type System, stopText } from "../../system.ts";
 
 /** The first error, and the first crash with its cause. Without either, the last warning about a failure. */
 export function firstError(

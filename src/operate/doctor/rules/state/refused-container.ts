@@ -1,7 +1,7 @@
+import type { Member } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import type { Member } from "../../system.ts";
 
 export const refusedContainer = defineSystemRule({
   code: "refused-container",

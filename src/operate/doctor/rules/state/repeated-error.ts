@@ -1,10 +1,10 @@
+import type { LogEntry } from "../../../cluster/observations/observations.ts";
+import { quoteName } from "../../../cluster/system.ts";
 import { ago, isCurrent } from "../../evidence/evidence.ts";
 import { readsOf, servesRequests } from "../../evidence/requests.ts";
 import { isFailure } from "../../logs.ts";
-import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { quoteName } from "../../system.ts";
 
 export const repeatedError = defineSystemRule({
   code: "repeated-error",

@@ -1,13 +1,6 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
-import { isCurrent, stateOf } from "../../evidence/evidence.ts";
-import { isBeforeStreaming } from "../../evidence/health.ts";
-import { contentsOf, isStartUnguarded, uncomparedStoresOf } from "../../evidence/missing.ts";
-import { explainShutdown } from "../../evidence/startup.ts";
-import type { Objects } from "../../observations.ts";
-import { apply, isKubernetes, onEach, toolStep } from "../../remedies.ts";
-import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isUpRisky } from "../../safeguard.ts";
+import type { Objects } from "../../../cluster/observations/observations.ts";
 import {
   isShutDown,
   isStore,
@@ -20,7 +13,14 @@ import {
   stopText,
   stopTimeOf,
   wasStopped,
-} from "../../system.ts";
+} from "../../../cluster/system.ts";
+import { isCurrent, stateOf } from "../../evidence/evidence.ts";
+import { isBeforeStreaming } from "../../evidence/health.ts";
+import { contentsOf, isStartUnguarded, uncomparedStoresOf } from "../../evidence/missing.ts";
+import { explainShutdown } from "../../evidence/startup.ts";
+import { apply, isKubernetes, onEach, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import { isUpRisky } from "../../safeguard.ts";
 
 /** Whether a cluster of these containers needs the role. Installers and upgrades leave others at 0. */
 function isNeeded(role: string, milvus: readonly Member[]): boolean {

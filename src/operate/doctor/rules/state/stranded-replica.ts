@@ -1,8 +1,8 @@
 import { counted } from "../../../../base/text/lists.ts";
+import { milvusOf, type System } from "../../../cluster/system.ts";
 import { listIncomplete } from "../../evidence/loaded-copies.ts";
 import { readsOf } from "../../evidence/requests.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf, type System } from "../../system.ts";
 
 export const strandedReplica = defineSystemRule({
   code: "stranded-replica",

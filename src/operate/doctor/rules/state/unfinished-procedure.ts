@@ -1,8 +1,14 @@
 import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
-import type { Procedure } from "../../observations.ts";
+import type { Procedure } from "../../../cluster/observations/observations.ts";
+import {
+  isServing,
+  isStore,
+  milvusOf,
+  type System,
+  servesClients,
+} from "../../../cluster/system.ts";
 import { plainStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { isServing, isStore, milvusOf, type System, servesClients } from "../../system.ts";
 
 const works = (system: System): boolean =>
   isServing(system) &&

@@ -1,9 +1,9 @@
 import { shellWord } from "../../../../base/text/shell.ts";
+import type { LogEntry } from "../../../cluster/observations/observations.ts";
+import { isLooping, isStore, isUnwell, type Member, quoteName } from "../../../cluster/system.ts";
 import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence/evidence.ts";
-import type { LogEntry } from "../../observations.ts";
 import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isLooping, isStore, isUnwell, type Member, quoteName } from "../../system.ts";
 import { endedSilently, firstError, suspectMemory } from "./queries.ts";
 
 const unrecognized =

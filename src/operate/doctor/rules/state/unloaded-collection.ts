@@ -1,11 +1,11 @@
+import type { LogEntry } from "../../../cluster/observations/observations.ts";
+import { isServing, type Member, milvusOf, type System } from "../../../cluster/system.ts";
 import { isCurrent, quoted } from "../../evidence/evidence.ts";
 import { isSettling } from "../../evidence/health.ts";
 import { collectionNames, readsOf } from "../../evidence/requests.ts";
 import { isFailure } from "../../logs.ts";
-import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isServing, type Member, milvusOf, type System } from "../../system.ts";
 
 /**
  * How the loader and the coordinator say that they could not load a segment or open a shard. During a healthy load,

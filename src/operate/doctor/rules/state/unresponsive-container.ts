@@ -1,7 +1,7 @@
+import { isStore } from "../../../cluster/system.ts";
 import { namesOf, stateOf } from "../../evidence/evidence.ts";
 import { logs, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isStore } from "../../system.ts";
 
 export const unresponsiveContainer = defineSystemRule({
   code: "unresponsive-container",

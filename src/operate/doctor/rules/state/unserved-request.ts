@@ -1,10 +1,10 @@
+import { isServing, isStore, milvusOf } from "../../../cluster/system.ts";
 import { tellingLines } from "../../evidence/evidence.ts";
 import { checksOf, isSettling } from "../../evidence/health.ts";
 import { readsOf } from "../../evidence/requests.ts";
 import { isRouteAwaited } from "../../evidence/store-routes.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isServing, isStore, milvusOf } from "../../system.ts";
 
 export const unservedRequest = defineSystemRule({
   code: "unserved-request",

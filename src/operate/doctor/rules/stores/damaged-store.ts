@@ -1,9 +1,9 @@
 import { shellWord } from "../../../../base/text/shell.ts";
 import { damagedWal } from "../../../../compiler/catalog/signatures.ts";
+import { milvusOf, type System, storeOf } from "../../../cluster/system.ts";
 import { isCurrent, loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { chained, onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
-import { milvusOf, type System, storeOf } from "../../system.ts";
 
 const neverEmpty =
   "Never start Milvus with an empty etcd, because Milvus will then delete its data files from the object store.";

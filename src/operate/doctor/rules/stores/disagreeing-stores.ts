@@ -1,8 +1,8 @@
+import { milvusOf, quoteName } from "../../../cluster/system.ts";
 import { currentVerdictsOf, explainVerdict } from "../../evidence/data-check.ts";
 import { ago } from "../../evidence/evidence.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf, quoteName } from "../../system.ts";
 
 export const disagreeingStores = defineSystemRule({
   code: "disagreeing-stores",

@@ -1,11 +1,11 @@
 import { shellWord } from "../../../../base/text/shell.ts";
 import { minioServer } from "../../../../compiler/catalog/components/minio.ts";
 import { objectPort } from "../../../../compiler/catalog/stores/object-stores.ts";
+import type { Member } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { describeHealing, healsItself, isCatchingUp } from "../../evidence/healing.ts";
 import { exec, logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import type { Member } from "../../system.ts";
 
 const afterFailure =
   "Bring back any servers that are down, and check for a full or broken disk. The server will retry " +

@@ -4,12 +4,12 @@ import {
   hasRetention,
 } from "../../../../compiler/catalog/stores/retention.ts";
 import { settingsOfServer } from "../../../../compiler/read/cluster/retention.ts";
+import { settingIn } from "../../../cluster/settings.ts";
+import { isDialled, type Member, milvusOf, type System, storeOf } from "../../../cluster/system.ts";
 import { formatPeriod } from "../../evidence/evidence.ts";
 import { flushOf } from "../../evidence/flush.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { settingIn } from "../../settings.ts";
-import { isDialled, type Member, milvusOf, type System, storeOf } from "../../system.ts";
 
 const weekSeconds = 7 * 86_400;
 const rocksmqMinutes = 4320;

@@ -1,8 +1,8 @@
 import { shellWord } from "../../../../base/text/shell.ts";
+import { type Member, nameOf, type System } from "../../../cluster/system.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";
 import { chained, exec, plainStep, type RemedyStep, restart } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
-import { type Member, nameOf, type System } from "../../system.ts";
 
 /** Each entry has two copies, which must be on different bookies. */
 const leastPeers = 2;

@@ -1,6 +1,7 @@
 import { counted, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { contentsOf as kindOfData } from "../../../../review/changes/stores.ts";
+import { milvusOf, type System } from "../../../cluster/system.ts";
 import { ago } from "../../evidence/evidence.ts";
 import { lifeOfOrphans } from "../../evidence/garbage.ts";
 import {
@@ -12,7 +13,6 @@ import {
 } from "../../evidence/missing.ts";
 import { isKubernetes, onEach, type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf, type System } from "../../system.ts";
 
 const bringBack =
   "Put the original directory or volume back, or restore etcd, the object store and the message queue from one " +

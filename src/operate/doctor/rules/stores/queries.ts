@@ -1,9 +1,9 @@
 /** What several rules ask about the login at the object store. */
 import { isLikeMinio, isSameFamily, productOf } from "../../../../compiler/catalog/products.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
+import { type Member, type System, storeOf } from "../../../cluster/system.ts";
 import { logged, type Sighting } from "../../evidence/evidence.ts";
 import { hiddenDefault } from "../../redact.ts";
-import { type Member, type System, storeOf } from "../../system.ts";
 
 /** Compares what Milvus logs in with and what its object store was started with. Undefined if one is not known. */
 export function loginDifference({

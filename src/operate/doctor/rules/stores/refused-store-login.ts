@@ -1,8 +1,8 @@
 import { currentText } from "../../../../compiler/read/value.ts";
+import { milvusOf, quoteName, storeOf } from "../../../cluster/system.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf, quoteName, storeOf } from "../../system.ts";
 import { isDenial, loginDifference } from "./queries.ts";
 
 export const refusedStoreLogin = defineSystemRule({

@@ -1,12 +1,19 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { spareMembers } from "../../../../compiler/survival/members.ts";
+import {
+  isStore,
+  isUnwell,
+  type Member,
+  milvusOf,
+  quoteName,
+  type System,
+} from "../../../cluster/system.ts";
 import { logged, stateOf, tellingLines } from "../../evidence/evidence.ts";
 import { explainMismatch, healingAdvice, isCatchingUp } from "../../evidence/healing.ts";
 import { checksOf } from "../../evidence/health.ts";
 import { logs, type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isStore, isUnwell, type Member, milvusOf, quoteName, type System } from "../../system.ts";
 
 export const unreadyMember = defineSystemRule({
   code: "unready-member",

@@ -1,6 +1,6 @@
+import { quoteName } from "../../../cluster/system.ts";
 import { isKubernetes } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { quoteName } from "../../system.ts";
 
 const otherwise =
   "To accept the risk, set `sync off` in your cluster file. See `milvusc explain power-cuts`.";

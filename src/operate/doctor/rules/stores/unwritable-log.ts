@@ -1,8 +1,8 @@
+import { type Member, milvusOf, type System } from "../../../cluster/system.ts";
 import { describe, logged, namesOf, tellingLines } from "../../evidence/evidence.ts";
 import { checksOf, isSettling } from "../../evidence/health.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type Member, milvusOf, type System } from "../../system.ts";
 
 export const unwritableLog = defineSystemRule({
   code: "unwritable-log",

@@ -3,7 +3,7 @@
 import { printLabels } from "../../../../compiler/emit/scripts/library.ts";
 import { textAt } from "../../../../compiler/read/node.ts";
 import type { View } from "../../../../compiler/read/view.ts";
-import { readOwnLabels } from "../../../running/kubernetes/labels.ts";
+import { readOwnLabels } from "../../../cluster/kubernetes/labels.ts";
 import { ownWorkloads } from "../own-workloads.ts";
 import { isMilvus } from "../workloads.ts";
 

@@ -1,0 +1,74 @@
+/** Reads the containers of a Compose project for `status` and `logs`. */
+
+import { addressOf } from "../address.ts";
+import {
+  type LogCommand,
+  type LogOptions,
+  listComponents,
+  type Running,
+  type Workload,
+} from "../components.ts";
+import type { Container } from "../observations/observations.ts";
+import { identityOf, systemOf } from "../system.ts";
+import { containerOf } from "./containers.ts";
+import { isOneOff, projectLabel } from "./objects.ts";
+import { isProvablyOurs } from "./ownership.ts";
+import { composeWords, nameServices, type Project } from "./project.ts";
+
+/** Returns the cluster's own containers. The project may also have those of an application. */
+export async function readProjectComponents(project: Project): Promise<Running> {
+  const { engine, name, emitted, built, paths, folder } = project;
+  const containers = (await engine.containers(`${projectLabel}=${name}`))
+    .filter((raw) => !isOneOff(raw))
+    .map((raw) => ({ ...containerOf(raw), raw }))
+    .filter((container) => emitted.includes(container.service) || isProvablyOurs(container));
+
+  const { machine } = engine.tools.environment;
+  const now = machine.now();
+  const platform = { tool: engine.program };
+  const system = systemOf(
+    { observationsVersion: 2, at: now, platform, containers, notLookedAt: [] },
+    built.view,
+    undefined,
+  );
+
+  const ownFolder = machine.realPath(paths.resolve(folder)).replaceAll("\\", "/");
+  const origin = containers.find((container) => identityOf(container).role === "milvus")?.folder;
+  const isOwnFolder = origin === undefined || machine.realPath(origin) === ownFolder;
+
+  const services = Map.groupBy(containers, ({ service }) => service);
+  return {
+    components: listComponents([...services.values()].flatMap(toWorkload), now),
+    address: addressOf(system),
+    otherFolder: isOwnFolder ? undefined : origin,
+    listLogCommands: (chosen, options) => [createLogCommand(project, chosen, options)],
+  };
+}
+
+function toWorkload(containers: readonly Container[]): readonly Workload[] {
+  return containers.slice(0, 1).map((first) => ({
+    ...identityOf(first),
+    replicas: containers.length,
+    containers,
+    images: containers.map(({ image }) => image),
+  }));
+}
+
+function createLogCommand(
+  project: Project,
+  containers: readonly Container[],
+  { follows, tail, since }: LogOptions,
+): LogCommand {
+  const words = [
+    "logs",
+    ...(follows ? ["--follow"] : []),
+    ...(tail === undefined ? [] : [`--tail=${tail}`]),
+    ...(since === undefined ? [] : [`--since=${typeof since === "number" ? `${since}s` : since}`]),
+    ...nameServices(containers),
+  ];
+
+  // Docker Compose finds the containers by the project's name, so it needs neither the files nor their passwords.
+  return project.hasDockerCompose
+    ? { command: [project.engine.program, "compose", `--project-name=${project.name}`, ...words] }
+    : { command: [...composeWords(project), ...words], cwd: project.folder };
+}
