@@ -5,7 +5,8 @@ export const outageRefusals = {
     summary: "a running pod would be replaced by one that no node can run",
     why: "The old pod stops first, and the new one stays pending until a suitable node is added.",
     help:
-      "Correct the node labels, tolerations or resource requests. If an autoscaler will add a suitable node, " +
+      "Correct the node labels, tolerations or resource requests. A pod with a volume can only move to " +
+      "nodes that can reach that volume. If an autoscaler will add a suitable node, " +
       "run `milvusc apply --allow unschedulable-pod`.",
   },
   "changed-store-secret": {

@@ -45,6 +45,7 @@ function situation(before, after, ...others) {
     kind: "Pod",
     metadata,
     spec: old.spec.template.spec,
+    status: { conditions: [{ type: "Ready", status: before.ready === 0 ? "False" : "True" }] },
   });
   return {
     objects: [wanted],
@@ -221,7 +222,7 @@ test.each([
     };
     const rollouts = [planRollout(workload({ cpu }), old)];
     expect(
-      checkNodes({ rollouts, live: [node], forbidden: [] }).warnings.map(renderNotice),
+      checkNodes({ rollouts, live: [node], forbidden: [], removed: [] }).warnings.map(renderNotice),
     ).toEqual(warnings);
   },
 );

@@ -62,11 +62,16 @@ const remedies: readonly (readonly [pattern: RegExp, remedy: string])[] = [
   ],
 ];
 
+export interface AdmissionFindings extends Partial<Findings> {
+  /** By the name of a workload: one of its new pods, as the server would store it. */
+  readonly pods: ReadonlyMap<string, KubeObject>;
+}
+
 /** Returns what a dry run of one pod of each workload shows: Pod Security, LimitRanges and other policies. */
 export async function checkAdmission(
   namespace: Namespace,
   situation: Situation,
-): Promise<Partial<Findings>> {
+): Promise<AdmissionFindings> {
   const { rollouts, live } = situation;
   const starting = rollouts.filter(startsPods);
   const [known, estimated] = await Promise.all([
@@ -99,6 +104,7 @@ export async function checkAdmission(
   );
   const admitted = [...known.admitted, ...estimated.admitted];
   return {
+    pods: new Map(admitted.map(([sent, answer]) => [nameWorkload(sent), answer])),
     refusals,
     warnings: describeCaps(admitted),
     unchecked: [

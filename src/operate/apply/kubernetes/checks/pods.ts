@@ -40,6 +40,10 @@ const podSpec = z.object({
     z.object({ key: text, operator: text, value: z.optional(z.unknown()), effect: text }),
   ),
   serviceAccountName: text,
+  priorityClassName: text,
+  runtimeClassName: text,
+  overhead: map,
+  nodeName: text,
 });
 
 const state = z.optional(
@@ -147,14 +151,29 @@ export function lacksImage({ state }: ContainerStatus): boolean {
 export type Amounts = ReadonlyMap<string, number>;
 
 /** Returns what the scheduler and a quota count for a pod. Init containers run in turn, unless they are sidecars. */
-export function sumResources({ containers, initContainers }: PodSpec): Amounts {
-  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === "Always");
-  const sums = new Map<string, number>();
-  for (const [key, amount] of [...containers, ...sidecars].flatMap(listResources))
-    sums.set(key, (sums.get(key) ?? 0) + amount);
-  for (const [key, amount] of initContainers.flatMap(listResources))
-    sums.set(key, Math.max(sums.get(key) ?? 0, amount));
-  return sums;
+export function sumResources({ containers, initContainers, overhead }: PodSpec): Amounts {
+  const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === "Always";
+  const stages = [
+    [...containers, ...initContainers.filter(isSidecar)],
+    ...initContainers.map((init, index) => [
+      init,
+      ...initContainers.slice(0, index).filter(isSidecar),
+    ]),
+  ];
+
+  const peaks = new Map<string, number>();
+  for (const stage of stages)
+    for (const [key, same] of Map.groupBy(stage.flatMap(listResources), ([key]) => key)) {
+      const amount = same.reduce((sum, [, each]) => sum + each, 0);
+      peaks.set(key, Math.max(peaks.get(key) ?? 0, amount));
+    }
+
+  // The overhead of a RuntimeClass is no limit of its own.
+  for (const [name, amount] of Object.entries(overhead ?? {}))
+    for (const key of [`requests.${name}`, `limits.${name}`])
+      if (key.startsWith("requests.") || peaks.has(key))
+        peaks.set(key, (peaks.get(key) ?? 0) + parseAmount(amount));
+  return peaks;
 }
 
 /** A limit is also the request, unless there is one. */

@@ -57,7 +57,9 @@ export function createPreflight(namespace: Namespace, built: Built): Preflight {
 
       // The policies of the whole cluster can answer only now that the lock has created the namespace.
       const isNamespaceNew = situation.errors.some(({ cause }) => cause === "no-namespace");
-      const admission = isNamespaceNew ? await checkAdmission(namespace, situation) : {};
+      const admission: Partial<Findings> = isNamespaceNew
+        ? await checkAdmission(namespace, situation)
+        : {};
       const trials = admission.refusals?.length ? [] : await tryImages(namespace, situation);
       return mergeFindings([admission, ...trials]);
     },
@@ -69,15 +71,16 @@ async function checkSituation(
   situation: Situation,
   { resolved, view }: Built,
 ): Promise<Findings> {
-  const answers = await Promise.all([
+  const [rights, admission] = await Promise.all([
     checkRights(namespace, situation),
     checkAdmission(namespace, situation),
   ]);
   return mergeFindings([
     checkKinds(situation),
-    ...answers,
+    rights,
+    admission,
     checkQuotas(situation),
-    checkNodes(situation),
+    checkNodes(situation, admission.pods),
     checkUnreadyNodes(situation),
     checkSpread(situation, resolved.deployment, view.target),
     checkDrains(situation, resolved.deployment, view.target),

@@ -1,10 +1,12 @@
 /** Reads what the checks compare: the objects that the steps apply, and what the namespace has. */
+import { uniqueBy } from "../../../../base/text/lists.ts";
 import { type DryRunError, dryRunApply } from "../../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { findSame, isWorkload, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { runningKinds } from "../rollout.ts";
 import { predictWorkloads } from "./operator-workloads.ts";
-import { planRollout, type Rollout } from "./planned-rollout.ts";
+import { listBoundVolumes } from "./planned-pods.ts";
+import { planRollout, type Rollout, startsPods } from "./planned-rollout.ts";
 
 export interface WantedDisk {
   /** The name of its PVCs, without the number of a member. */
@@ -28,7 +30,10 @@ export interface Intent {
 }
 
 export interface Situation extends Intent {
-  /** Those of `objects` that exist, and all workloads, pods, PVCs, ServiceAccounts, quotas, nodes and classes. */
+  /**
+   * Those of `objects` that exist, all workloads, pods, PVCs, ServiceAccounts, quotas, nodes and classes, and the
+   * volumes that new pods will mount.
+   */
   readonly live: readonly KubeObject[];
   readonly rollouts: readonly Rollout[];
   /** The resources that the user may not read. */
@@ -70,10 +75,17 @@ export async function readSituation(namespace: Namespace, intent: Intent): Promi
       ? planRollout(findSame(dryRun.objects, object) ?? object, findSame(live, object))
       : [];
   });
+  const volumes = rollouts
+    .filter(startsPods)
+    .flatMap(({ wanted, replicas }) =>
+      Array.from({ length: replicas }, (_, index) => listBoundVolumes(wanted, index, live)).flat(),
+    );
+  const bound = await namespace.tryFind(uniqueBy(volumes, ({ metadata }) => metadata.name));
+
   const { unknownKinds } = named;
   return {
     ...intent,
-    live,
+    live: [...live, ...bound.objects],
     rollouts,
     forbidden: listed.forbidden,
     unknownKinds,
