@@ -10,7 +10,7 @@
 import { execFile } from "node:child_process";
 import { parseArgs, promisify } from "node:util";
 import { parse } from "yaml";
-import { loadSource } from "./load-generator.mjs";
+import "./import-text.mjs";
 
 const { values: options } = parseArgs({
   options: {
@@ -18,7 +18,9 @@ const { values: options } = parseArgs({
     charts: { type: "string", default: "https://zilliztech.github.io/milvus-helm/index.yaml" },
   },
 });
-const { milvusImages, otherImages, operatorImage, newestChart } = await loadSource("pins");
+const { milvusImages, otherImages, operatorImage, newestChart } = await import(
+  "./generate/pins.ts"
+);
 const architectures = ["amd64", "arm64"];
 
 await attempt("Milvus", reportNewerMilvus);

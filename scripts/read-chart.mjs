@@ -9,13 +9,14 @@
  * between them change.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { loadSource } from "./load-generator.mjs";
+import "./import-text.mjs";
 
 const folders = process.argv.slice(2);
-const { readChartFolder } = await loadSource("chart/folder");
-const { parseTable, printEntry, printTable, tableFile, withChart } =
-  await loadSource("chart/table");
-const { updateEffects } = await loadSource("chart/effects/update");
+const { readChartFolder } = await import("./generate/chart/folder.ts");
+const { parseTable, printEntry, printTable, tableFile, withChart } = await import(
+  "./generate/chart/table.ts"
+);
+const { updateEffects } = await import("./generate/chart/effects/update.ts");
 
 try {
   if (folders.length === 0) throw new Error("usage: node scripts/read-chart.mjs FOLDER…");

@@ -2,7 +2,7 @@
 import { execFileSync, execSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { generatedBy } from "./load-generator.mjs";
+import "./import-text.mjs";
 
 const [folder = "site"] = process.argv.slice(2);
 const run = (...words) => execFileSync(process.execPath, words, { stdio: "inherit" });
@@ -10,7 +10,8 @@ const run = (...words) => execFileSync(process.execPath, words, { stdio: "inheri
 const pages = "website/pages";
 rmSync(pages, { recursive: true, force: true });
 cpSync("docs", pages, { recursive: true });
-for (const [path, text] of Object.entries(await generatedBy("site"))) {
+const { generate } = await import("./generate/site.ts");
+for (const [path, text] of Object.entries(await generate())) {
   mkdirSync(dirname(`${pages}/${path}`), { recursive: true });
   writeFileSync(`${pages}/${path}`, text);
 }
