@@ -8,13 +8,14 @@ import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
 const folder = "dist";
 const api = `${folder}/api`;
+const minimumNode = JSON.parse(readFileSync("package.json", "utf8")).engines.node.replace(">=", "");
 const program = {
   ...shared,
   outdir: folder,
   // Node starts CommonJS faster than ES modules.
   format: "cjs",
   platform: "node",
-  target: "node26",
+  target: `node${minimumNode}`,
 };
 
 const protocol = "vscode-languageserver/node";
@@ -65,6 +66,7 @@ await build({
   ...program,
   entryPoints: { milvusc: "src/cli/start.ts" },
   define: {
+    minimumNode,
     programHash: `"${createHash("sha256").update(text).digest("hex")}"`,
     commandNames: JSON.stringify(
       readdirSync("src/cli/commands").map((file) => basename(file, ".ts")),

@@ -25,11 +25,25 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
+/** Measuring the compiled code walks the whole heap, so a start that had a cache only does that now and then. */
+const shareOfExitsMeasured = 1 / 8;
+
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
 
 /** The names of the commands, from scripts/build.mjs. */
 declare const commandNames: readonly string[];
+
+/** The major version in `engines.node`, from scripts/build.mjs. */
+declare const minimumNode: number;
+
+// npm only warns about `engines`, and an older Node would crash somewhere inside the program.
+if (Number.parseInt(process.versions.node, 10) < minimumNode) {
+  process.stderr.write(
+    `milvusc: Node.js ${minimumNode} or later is required, but this is ${process.version}. Update Node.js, or install milvusc's Python wheel, which doesn't need Node.js.\n`,
+  );
+  process.exit(2);
+}
 
 const filename = join(__dirname, "program.js");
 // The time covers a bundle that somebody patched after the build.
@@ -40,15 +54,14 @@ const folder = findFolder();
 // Loading a cache takes time for all the code in it, so each command has its own.
 const command = commandNames.find((name) => name === process.argv[2]) ?? "help";
 const file = folder && join(folder, `milvusc-${command}-${executable}.cache`);
-// Given an encoding, Node 20 reads in small pieces, which takes twice as long.
 // The bundle is ASCII. As Latin-1, it stays outside of the heap.
-const text = readFileSync(filename).toString("latin1");
+const text = readFileSync(filename, "latin1");
 const cache = file === undefined ? undefined : read(file);
 
 const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
 process.on("exit", () => {
   const known = script.cachedDataRejected === false && cache ? cache.size : 0;
-  if (file === undefined) return;
+  if (file === undefined || (known > 0 && Math.random() >= shareOfExitsMeasured)) return;
   const { getHeapCodeStatistics } = process.getBuiltinModule("node:v8");
   const size = getHeapCodeStatistics().bytecode_and_metadata_size;
   if (size > known + worthSaving) save(file, size);

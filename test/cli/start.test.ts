@@ -36,7 +36,11 @@ beforeEach(() => {
     cpSync(join(built, file), join(dist, file));
 });
 
-const env = { ...process.env, XDG_CACHE_HOME: home };
+/** With this file, every exit looks at whether the cache has grown. */
+const measuresAlways = join(work, "measures-always.cjs");
+writeFileSync(measuresAlways, "Math.random = () => 0;\n");
+
+const env = { ...process.env, XDG_CACHE_HOME: home, NODE_OPTIONS: `--require "${measuresAlways}"` };
 
 function check(...options: string[]): string {
   const words = [...options, join(dist, "milvusc.js"), "check", "-"];
@@ -61,6 +65,17 @@ function onlyCacheIn(folder: string): string {
   expect(cache).toMatch(/\.cache$/);
   return cache;
 }
+
+test("an older Node.js gets one line that names the required version and the wheel", () => {
+  const old = join(work, "old.cjs");
+  writeFileSync(old, 'Object.defineProperty(process.versions, "node", { value: "24.1.0" });\n');
+  const words = ["--require", old, join(dist, "milvusc.js"), "--version"];
+  expect(spawnSync(process.execPath, words, { encoding: "utf8", env })).toMatchObject({
+    status: 2,
+    stdout: "",
+    stderr: expect.stringMatching(/^milvusc: Node\.js 26 .*wheel.*\n$/),
+  });
+});
 
 describe("the stack of a crash", () => {
   const inCompiler = "WeakMap.prototype.get = undefined;";
