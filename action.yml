@@ -28,6 +28,21 @@ inputs:
 runs:
   using: composite
   steps:
+    # setup-node changes the PATH for the rest of the job, whose other steps may need another version.
+    - name: Remember the job's own Node.js
+      id: earlier
+      if: runner.os != 'Windows'
+      shell: bash
+      run: |
+        links=$(mktemp -d)
+        for name in node npm npx; do
+          if path=$(command -v "$name"); then ln -s "$path" "$links/$name"; fi
+        done
+        echo "links=$links" >>"$GITHUB_OUTPUT"
+    - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+      with:
+        node-version: 26
+        package-manager-cache: false
     - name: Install milvusc
       id: install
       shell: bash
@@ -118,3 +133,9 @@ runs:
           fi
         fi
         exit "$status"
+    - name: Restore the job's own Node.js
+      if: ${{ always() && steps.earlier.outcome == 'success' }}
+      shell: bash
+      env:
+        LINKS: ${{ steps.earlier.outputs.links }}
+      run: echo "$LINKS" >>"$GITHUB_PATH"

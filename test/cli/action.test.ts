@@ -44,6 +44,29 @@ test("has the form of a composite action", () => {
   }
 });
 
+test("selects the Node.js that milvusc requires, and gives the job its own back", () => {
+  const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  const setup = steps.find(({ uses }) => uses?.startsWith("actions/setup-node@"));
+  expect(`>=${setup.with["node-version"]}`).toBe(engines.node);
+
+  const folder = mkdtempSync(join(tmpdir(), "milvusc-action-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "node"), "#!/bin/sh\necho v22.0.0\n", { mode: 0o755 });
+  const [GITHUB_OUTPUT, GITHUB_PATH] = [join(folder, "output"), join(folder, "path")];
+  const bash = (script, env) =>
+    spawnSync("bash", ["-ec", script], {
+      encoding: "utf8",
+      env: { ...process.env, TMPDIR: folder, GITHUB_OUTPUT, GITHUB_PATH, ...env },
+    }).stdout;
+
+  bash(steps[0].run, { PATH: `${folder}:${process.env.PATH}` });
+  bash(steps.at(-1).run, {
+    LINKS: readFileSync(GITHUB_OUTPUT, "utf8").trim().replace("links=", ""),
+  });
+  const PATH = `${readFileSync(GITHUB_PATH, "utf8").trim()}:${process.env.PATH}`;
+  expect(bash("node --version", { PATH })).toBe("v22.0.0\n");
+});
+
 describe("its check", () => {
   const folder = mkdtempSync(join(tmpdir(), "milvusc-action-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -52,7 +75,7 @@ describe("its check", () => {
   writeFileSync(join(folder, "unpinned.mvs"), "cluster c standalone < >\n");
 
   function check(given: Record<string, string>) {
-    const { run = "", env = {} } = steps.at(-2) ?? {};
+    const { run = "", env = {} } = steps.find(({ name }) => name === "milvusc check") ?? {};
     const values = Object.entries(env).map(([name, text]) => [
       name,
       text.replace(/\$\{\{ (?:github\.action_path|inputs\.([\w-]+)) \}\}/, (_, key?: string) =>

@@ -1,4 +1,4 @@
-/** The first step of the GitHub Action builds a working program in a fresh clone. test/cli tests the other steps. */
+/** The GitHub Action's installation builds a working program in a fresh clone. test/cli tests the other steps. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -14,7 +14,8 @@ withOracle("action", find, () => {
     const cwd = mkdtempSync(join(oracleFolder("action"), "clone-"));
     onTestFinished(() => rmSync(cwd, { recursive: true }), 120_000);
     run("git", ["clone", join(import.meta.dirname, "../.."), cwd]);
-    const [install] = parse(readFileSync(join(cwd, "action.yml"), "utf8")).runs.steps;
+    const { steps } = parse(readFileSync(join(cwd, "action.yml"), "utf8")).runs;
+    const install = steps.find(({ id }) => id === "install");
     const { status, stderr } = run("bash", ["-ec", install.run], { cwd, timeoutSeconds: 300 });
     expect(status, stderr).toBe(0);
     const input = "cluster a standalone < milvus 2.6.27 >";
