@@ -8,7 +8,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 
-const bunVersion = "1.4.5";
+const bunVersion = "1.5.0";
 
 /** Maps Bun platforms to wheel tags. Each tag names the oldest OS that this Bun version supports. */
 const tags = {

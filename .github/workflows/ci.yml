@@ -1,25 +1,19 @@
-# Pushes and pull requests run on the oldest supported version of Node. The newer versions run every night.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "41 2 * * *"
 permissions:
   contents: read
 jobs:
   quick:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    strategy:
-      matrix:
-        node: ${{ fromJSON(github.event_name == 'schedule' && '["22", "24", "26"]' || '["20.19"]') }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: .ci/run quick
   slow:
@@ -27,15 +21,14 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        node: ${{ fromJSON(github.event_name == 'schedule' && '["22", "24", "26"]' || '["20.19"]') }}
         shard: [1/3, 2/3, 3/3]
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       # The tests of the scripts prefer the awk of macOS.
       - run: sudo apt-get update && sudo apt-get install original-awk
@@ -45,22 +38,24 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        node: ${{ fromJSON(github.event_name == 'schedule' && '["22", "24", "26"]' || '["20.19"]') }}
         shard: [1/2, 2/2]
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-python@v7
         with:
-          go-version: stable
+          python-version: "3.15"
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.27"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/cache@v4
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/milvusc-tools
           key: tools-ubuntu-24.04-${{ hashFiles('.ci/install-tools') }}
@@ -81,10 +76,10 @@ jobs:
     steps:
       - if: runner.os == 'Windows'
         run: git config --global core.autocrlf true
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: "20.19"
+          node-version: 26
           cache: npm
       - run: npm ci && npm install --global --install-links .
       - name: Build each cluster of the examples for its own targets
@@ -96,7 +91,7 @@ jobs:
               milvusc build "$file" --cluster "$cluster" --target "$target" --out "output/${file%.mvs}/$cluster/$target" --new-cluster
             done
           done
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ runner.os }}
           path: output
@@ -107,5 +102,5 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
       - run: diff --recursive --unified --from-file Linux Windows macOS

@@ -14,21 +14,21 @@ jobs:
     env:
       MILVUSC_NODE_LOAD: kind load docker-image
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The journeys begin with the last release.
           fetch-depth: 0
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
-      - uses: actions/setup-python@v6
+          node-version: 26
+      - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
-      - uses: actions/setup-go@v6
+          python-version: "3.15"
+      - uses: actions/setup-go@v7
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - uses: fluxcd/flux2/action@v2.7.0
       - name: Make room for the images, of which Docker and the node each have a copy
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet /usr/local/.ghcup
@@ -47,7 +47,7 @@ jobs:
       - if: ${{ !cancelled() }}
         run: cat gate-results/table.md >>"$GITHUB_STEP_SUMMARY"
       - if: ${{ failure() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: gate
           path: gate-results/*.log
@@ -61,13 +61,13 @@ jobs:
     env:
       SERIES: ${{ matrix.series }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
-      - uses: actions/setup-python@v6
+          node-version: 26
+      - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - run: npm ci
       - run: .ci/release live/readme --milvus "$SERIES"
       - if: ${{ failure() }}
@@ -80,10 +80,10 @@ jobs:
       matrix:
         draw: [1, 2, 3]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm ci
       # The log shows the command that repeats a failure.
       - run: |
@@ -93,10 +93,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: imjasonh/setup-crane@v0.4
       - run: npm ci
       - run: node scripts/catalog-age.mjs

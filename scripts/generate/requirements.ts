@@ -11,11 +11,7 @@ import { page, table } from "./pages.ts";
 const targets = ["compose", "k8s", "helm", "operator"] as const;
 
 const tools = [
-  [
-    "Node",
-    milvusc.engines.node.replace(">=", ""),
-    "milvusc itself, its Git hooks and the GitHub Action",
-  ],
+  ["Node", milvusc.engines.node.replace(">=", ""), "milvusc itself and its Git hooks"],
   [
     "Docker",
     minimumVersions.docker,
