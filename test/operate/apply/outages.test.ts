@@ -77,6 +77,14 @@ test("one loaded replica needs only one query node", async () => {
   expect(await plan(world)).toMatchObject({ outcome: "planned", codes: [] });
 });
 
+test("two loaded replicas need two streaming nodes, however many query nodes there are", async () => {
+  const withStreamingNodes = (count) =>
+    program("compose", `querynode x2; streamingnode x${count}`, { mode: "distributed" });
+  const world = await setUp({ installed: withStreamingNodes(2), program: withStreamingNodes(1) });
+  loadReplicas(world, [[1], [2]]);
+  expect(await plan(world)).toMatchObject({ outcome: "refused", codes: ["stranded-replica"] });
+});
+
 test("a failed change ends with the way back", async () => {
   const world = await setUp({
     installed: program("k8s"),

@@ -50,6 +50,17 @@ test.each([
     "outage",
     ["pulsar-broker"],
   ],
+  ...[
+    ["bookkeeper", "pulsar-bookie"],
+    ["zookeeper", "pulsar-zookeeper"],
+  ].flatMap(([part, name]) =>
+    [2, 3].map((count) => [
+      pulsar(part, `replicaCount: ${count}`),
+      pulsar(part, `replicaCount: ${count}, ${larger}`),
+      count < 3 ? "outage" : "restart",
+      [name],
+    ]),
+  ),
   ["", pulsar("autorecovery", larger), "restart", ["pulsar-recovery"]],
   ["", pulsar("components", "proxy: false"), "outage", []],
   [
