@@ -156,6 +156,8 @@ export interface Host extends Files {
   variable(name: string): string | undefined;
   /** Both replace what a terminal or the log of CI would obey. */
   writeOutput(text: string, kind?: OutputKind): void;
+  /** Whether a write has found that nobody reads the output any more, as after `milvusc … | head`. */
+  isOutputClosed?(): boolean;
   writeError(text: string): void;
   /** Shows a progress line, replacing the previous one. Pass "" to clear it. */
   showProgress(line: string): void;

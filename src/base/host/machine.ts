@@ -3,6 +3,7 @@ import * as fs from "node:fs";
 import * as net from "node:net";
 import { hostname, tmpdir, uptime, userInfo } from "node:os";
 import { dirname, join } from "node:path";
+import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ToolWatcher } from "./host.ts";
 import { startProgram } from "./programs.ts";
@@ -24,9 +25,12 @@ export interface Limits {
   readonly signal?: AbortSignal | undefined;
   /** The program gets our standard input and standard error, so that it can ask the user. */
   readonly isInteractive?: boolean;
-  /** The program writes straight to our standard output and standard error, and has no time limit. */
-  readonly isAttached?: boolean;
+  /** Gets all that the program prints, which is then neither kept nor limited. */
+  readonly onText?: TextReader | undefined;
 }
+
+/** Gets whole lines of one stream, many at a time. It returns false to end the program. */
+export type TextReader = (text: string, stream: "stdout" | "stderr") => boolean;
 
 /** Each tool and script gets these. Preferences in kuberc would make `delete` ask, and `apply` merge in another way. */
 const toolVariables = { KUBERC: "off" } as const;
@@ -205,18 +209,14 @@ function run(
   program: string,
   words: readonly string[],
   searched: string,
-  { seconds, bytes, onLine, input, variables, cwd, signal, isInteractive, isAttached }: Limits,
+  { seconds, bytes, onLine, input, variables, cwd, signal, isInteractive, onText }: Limits,
 ): Promise<Ended> {
   return new Promise((resolve) => {
     const env = { ...process.env, ...variables, ...toolVariables, PATH: searched };
     const child = startProgram(program, words, {
       env,
       cwd,
-      stdio: [
-        isInteractive ? "inherit" : "pipe",
-        isAttached ? "inherit" : "pipe",
-        isInteractive || isAttached ? "inherit" : "pipe",
-      ],
+      stdio: isInteractive ? ["inherit", "pipe", "inherit"] : "pipe",
       windowsHide: true,
     });
     if (child === undefined) return resolve({ status: "missing", output: "", errors: "" });
@@ -236,8 +236,13 @@ function run(
       child.stderr?.destroy();
       resolve({ status, output: texts.stdout, errors: texts.stderr });
     };
-    const timer = isAttached ? undefined : setTimeout(() => end("late"), seconds * 1000);
+    const timer = seconds === Infinity ? undefined : setTimeout(() => end("late"), seconds * 1000);
     for (const name of ["stdout", "stderr"] as const) {
+      if (onText !== undefined) {
+        readWholeLines(child[name], (text) => onText(text, name) || end("long"));
+        continue;
+      }
+
       let rest = "";
       child[name]?.setEncoding("utf8").on("data", (chunk: string) => {
         count += chunk.length;
@@ -256,4 +261,18 @@ function run(
     child.on("error", () => end("missing"));
     child.on("close", (status) => end(status ?? 1));
   });
+}
+
+/** A line is passed on in pieces once it's this long, so that a program without line ends can't fill the memory. */
+const longestHeldLine = 2 ** 20;
+
+function readWholeLines(stream: Readable | null, onLines: (text: string) => void): void {
+  let rest = "";
+  stream?.setEncoding("utf8").on("data", (chunk: string) => {
+    const text = rest + chunk;
+    const length = rest.length > longestHeldLine ? text.length : text.lastIndexOf("\n") + 1;
+    rest = text.slice(length);
+    if (length > 0) onLines(text.slice(0, length));
+  });
+  stream?.on("end", () => rest && onLines(`${rest}\n`));
 }

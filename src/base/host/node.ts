@@ -42,9 +42,10 @@ export function createNodeHost(): Host {
       return isUtf8Locale();
     },
     variable: (name) => process.env[name],
-    writeOutput: (text, kind) => output(shown(text, 1, kind)),
-    writeError: (text) => errors(shown(text, 2)),
-    showProgress: (line) => errors(`\r\x1b[K${shown(line, 2)}`),
+    writeOutput: (text, kind) => output.write(shown(text, 1, kind)),
+    isOutputClosed: output.isClosed,
+    writeError: (text) => errors.write(shown(text, 2)),
+    showProgress: (line) => errors.write(`\r\x1b[K${shown(line, 2)}`),
     // Avoids `performance.now()`, which would make Node load another module.
     now: () => Number(process.hrtime.bigint()) / 1e6,
     readInput: (file) => reading(() => (file === undefined ? readStream(0) : readPipe(file))),
@@ -133,10 +134,10 @@ function runGit(
   };
 }
 
-/** Returns a function that writes text synchronously. It ignores a closed pipe, as in `milvusc … | head`. */
-function createStream(descriptor: number): (text: string) => void {
+/** Returns a stream that writes text synchronously. It ignores a closed pipe, as in `milvusc … | head`. */
+function createStream(descriptor: number): { write(text: string): void; isClosed(): boolean } {
   let isClosed = false;
-  return (text) => {
+  const write = (text: string): void => {
     const bytes = Buffer.from(text, "utf8");
     for (let written = 0; written < bytes.length && !isClosed;) {
       try {
@@ -149,6 +150,7 @@ function createStream(descriptor: number): (text: string) => void {
       }
     }
   };
+  return { write, isClosed: () => isClosed };
 }
 
 /** Sleeps for a millisecond, so that the process at the other end of a pipe can catch up. */

@@ -1,11 +1,12 @@
-/** Runs `milvusc logs`: chooses the containers, and lets Docker, Podman or kubectl print their logs. */
-import type { Machine } from "../../base/host/machine.ts";
+/** Runs `milvusc logs`: chooses the containers, and prints what Docker, Podman or kubectl has of their logs. */
+import type { Host } from "../../base/host/host.ts";
+import type { Machine, TextReader } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { listed } from "../../base/text/lists.ts";
 import { parseDuration } from "../../compiler/model/quantity.ts";
-import type { Component, LogOptions } from "../../operate/cluster/components.ts";
+import type { Component, LogCommand, LogOptions } from "../../operate/cluster/components.ts";
 import type { Container } from "../../operate/cluster/observations/observations.ts";
-import { Failure } from "../../operate/cluster/tools.ts";
+import { Failure, type Tools } from "../../operate/cluster/tools.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, exitCodes, retyped, UsageError } from "../command.ts";
 import { inspectCluster } from "./inspect.ts";
@@ -28,21 +29,81 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
     if (containers.length === 0)
       throw new Failure(`${name ?? "Milvus"} has no containers in ${cluster.subject}`, [advice]);
 
-    const started = containers.filter(({ startedAt }) => startedAt !== undefined);
-    const waiting = containers.filter((container) => !started.includes(container));
-    const gap = `there is no log yet for ${listed(waiting.map((container) => container.name))}`;
-    if (started.length === 0) throw new Failure(gap, [advice]);
-    if (waiting.length > 0) output.error(`note: ${gap}\n`);
+    const hasLog = ({ startedAt, endedAt }: Container): boolean =>
+      (options.isPrevious ? endedAt : startedAt) !== undefined;
+    const without = containers.filter((container) => !hasLog(container));
+    const names = listed(without.map((container) => container.name));
+    const gap = options.isPrevious
+      ? `${names} ${without.length === 1 ? "hasn't" : "haven't"} restarted, so there is no previous log`
+      : `there is no log yet for ${names}`;
+    if (without.length === containers.length) throw new Failure(gap, [advice]);
+    // Most replicas have never restarted, and that needs no note.
+    if (without.length > 0 && !options.isPrevious) output.error(`note: ${gap}\n`);
 
-    // A command that follows a log never ends, so it cannot wait for its turn.
-    const runs: Promise<boolean>[] = [];
-    for (const { command, cwd } of listLogCommands(started, options)) {
-      runs.push(cluster.tools.passThrough(command, cwd));
-      if (!options.follows) await runs.at(-1);
-    }
-    const results = await Promise.all(runs);
-    return results.every(Boolean) ? exitCodes.success : exitCodes.errors;
+    const commands = listLogCommands(containers.filter(hasLog), options);
+    const failures = await printLogs(commands, options.follows, cluster.tools, {
+      host: call.host,
+      onFailure: (failure) => output.failure(failure),
+    });
+    return failures === 0 ? exitCodes.success : exitCodes.errors;
   });
+}
+
+/** Prints what the commands print, until they end or nobody reads it. Returns how many of them have failed. */
+async function printLogs(
+  commands: readonly LogCommand[],
+  follows: boolean,
+  tools: Tools,
+  { host, onFailure }: { readonly host: Host; onFailure(failure: Failure): void },
+): Promise<number> {
+  const closing = new AbortController();
+  const write: TextReader = (text, stream) => {
+    const { isTerminal } = stream === "stdout" ? host.output : host.errors;
+    // The host would show a terminal the colours of a data store's log as garbage.
+    const shown = isTerminal ? text.replace(colour, "") : text;
+    if (stream === "stdout") host.writeOutput(shown, "file");
+    else host.writeError(shown);
+
+    if (host.isOutputClosed?.()) closing.abort();
+    return !closing.signal.aborted;
+  };
+
+  let failures = 0;
+  const print = async ({ command, cwd, lastLines }: LogCommand): Promise<void> => {
+    const tail = lastLines === undefined ? undefined : keepLastLines(lastLines);
+    try {
+      await tools.stream(command, { cwd, signal: closing.signal, onText: tail?.add ?? write });
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      failures += 1;
+      onFailure(error);
+    } finally {
+      tail?.flush(write);
+    }
+  };
+
+  // A command that follows a log never ends, so it cannot wait for its turn.
+  if (follows) await Promise.all(commands.map(print));
+  else for (const command of commands) if (!closing.signal.aborted) await print(command);
+  return failures;
+}
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a colour starts with an escape character
+const colour = /\u001b\[[\d;]*m/g;
+
+/** Returns a reader that holds back the last `count` lines of each stream, and drops the others. */
+function keepLastLines(count: number): { add: TextReader; flush(write: TextReader): void } {
+  const kept = { stdout: [] as string[], stderr: [] as string[] };
+  return {
+    add(text, stream) {
+      const lines = [...kept[stream], ...text.split(/(?<=\n)/)];
+      kept[stream] = lines.slice(Math.max(0, lines.length - count));
+      return true;
+    },
+    flush(write) {
+      for (const stream of ["stdout", "stderr"] as const) write(kept[stream].join(""), stream);
+    },
+  };
 }
 
 /** Components have neither dots nor slashes in their names. */
@@ -74,8 +135,12 @@ function readLogOptions(call: Call): LogOptions {
   if (tail !== undefined && !/^\d{1,9}$/.test(tail))
     throw new UsageError(`--tail expects a number of lines, such as 100, but got "${tail}"`);
 
+  if (call.has("previous") && call.has("follow"))
+    throw new UsageError("--previous can't be combined with --follow, because that run has ended");
+
   return {
     follows: call.has("follow"),
+    isPrevious: call.has("previous"),
     tail: tail === undefined ? undefined : Number(tail),
     since: since === undefined ? undefined : parseSince(since),
   };

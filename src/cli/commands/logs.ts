@@ -16,6 +16,7 @@ export const logs: Command = {
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "COMPONENT" },
   options: [
     { name: "follow", summary: "keep printing new lines until you press Ctrl-C" },
+    { name: "previous", summary: "print what each container logged before it last restarted" },
     { name: "tail", value: "LINES", summary: "print only the last LINES lines of each container" },
     {
       name: "since",
@@ -28,6 +29,7 @@ export const logs: Command = {
   examples: {
     "print the last 100 lines of each Milvus role": "milvusc logs --tail 100",
     "watch the query nodes": "milvusc logs querynode --follow",
+    "find out why Milvus restarted": "milvusc logs --previous --tail 3000",
     "see what etcd logged in the last ten minutes": "milvusc logs etcd --since 10m",
   },
   run: async (call) => {

@@ -19,6 +19,8 @@ export interface Running {
 
 export interface LogOptions {
   readonly follows: boolean;
+  /** Asks for the log up to each container's last exit, without what it has logged since. */
+  readonly isPrevious: boolean;
   /** The number of last lines of each container. */
   readonly tail: number | undefined;
   /** An age in seconds, or a time in RFC 3339. */
@@ -28,6 +30,8 @@ export interface LogOptions {
 export interface LogCommand {
   readonly command: Command;
   readonly cwd?: string;
+  /** Set if the tool can't take the tail itself: how many of its last lines to show. */
+  readonly lastLines?: number | undefined;
 }
 
 /** A Compose service, a Deployment, a StatefulSet or a Job. */

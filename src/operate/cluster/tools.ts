@@ -1,6 +1,6 @@
 /** Runs the user's docker, podman, kubectl and helm. A call that fails throws, so it is never taken for an answer. */
 import type * as z from "zod/mini";
-import type { Ended, Machine } from "../../base/host/machine.ts";
+import type { Ended, Machine, TextReader } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { parsed, whyOf } from "./output.ts";
@@ -124,14 +124,17 @@ export class Tools {
     if (ended.status !== 0) throw failureOf(command, { ...ended, errors: lines.join("\n") });
   }
 
-  /** Lets a command print straight to the user until it ends. Returns whether it has succeeded. */
-  async passThrough(command: Command, cwd?: string): Promise<boolean> {
-    const signal = this.environment.user.interruption;
-    const ended = await this.#run(command, { cwd, signal, seconds: Infinity, isAttached: true });
+  /** Gives `onText` what a command prints, for as long as it runs. `signal` ends it early, which is no failure. */
+  async stream(
+    command: Command,
+    options: Pick<Options, "cwd"> & { readonly signal: AbortSignal; readonly onText: TextReader },
+  ): Promise<void> {
+    // A signal of its own, because Node warns if more than ten programs listen to the same one.
+    const signal = AbortSignal.any([this.environment.user.interruption, options.signal]);
+    const ended = await this.#run(command, { ...options, signal, seconds: Infinity });
 
     this.stopIfInterrupted();
-    if (ended.status === "missing") throw failureOf(command, ended);
-    return ended.status === 0;
+    if (ended.status !== 0 && !options.signal.aborted) throw failureOf(command, ended);
   }
 
   stopIfInterrupted(): void {

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { showStatus } from "../../../src/cli/apply/status.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { status } from "../../../src/cli/commands/status.ts";
+import { answer } from "./refusals/example.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 async function install(target, statements = "", options = {}) {
@@ -226,11 +227,58 @@ describe("logs", () => {
     ]);
   });
 
+  test("asks Compose for one replica of a service", async () => {
+    const world = await install("compose", "querynode x2", { mode: "distributed" });
+    world.docker.named("shop-querynode-2").Config.Labels["com.docker.compose.container-number"] =
+      "2";
+    await world.logs(["shop-querynode-2"]);
+    expect(logCalls(world)).toEqual([
+      "docker compose --project-name=shop logs --index=2 querynode",
+    ]);
+  });
+
+  test("--previous asks Docker for the lines before the restart, and takes their tail itself", async () => {
+    const world = await install("compose");
+    expect((await world.logs(["--previous"])).errors).toContain("hasn't restarted");
+
+    const times = { FinishedAt: "2026-03-01T11:59:58Z", StartedAt: "2026-03-01T11:59:59.5Z" };
+    Object.assign(world.docker.named("shop-standalone-1").State, times);
+    answer(world.docker, /logs /, () => "one\ntwo\nthree\n");
+    expect((await world.logs(["--previous", "--tail=2"])).output).toBe("two\nthree\n");
+    expect(logCalls(world)).toEqual([expect.stringMatching(/logs --until=\S+T11:59:59.500Z /)]);
+  });
+
+  test.each([
+    [{ running: { startedAt: "2026-03-01T11:59:59Z" } }, true],
+    [{ waiting: { reason: "CrashLoopBackOff" } }, false],
+  ])("--previous asks kubectl for the run that has ended (%j)", async (state, needsFlag) => {
+    const world = await install("k8s");
+    const terminated = { exitCode: 2, startedAt: world.now(), finishedAt: world.now() };
+    const [status] = world.kubernetes.objects.get("Pod standalone-0").status.containerStatuses;
+    Object.assign(status, { state, lastState: { terminated }, restartCount: 1 });
+
+    expect((await world.logs(["--previous"])).exit).toBe(0);
+    expect(logCalls(world).map((call) => call.includes("--previous"))).toEqual([needsFlag]);
+  });
+
+  test("starts no further kubectl once nobody reads the output", async () => {
+    const world = await install("k8s", "storage etcd(3)");
+    answer(world.kubernetes, /logs /, () => "line\n");
+    expect((await world.logs(["etcd"])).output).toBe("line\n".repeat(3));
+
+    world.host.isOutputClosed = () => true;
+    expect((await world.logs(["etcd"])).exit).toBe(0);
+    expect(logCalls(world)).toHaveLength(1);
+  });
+
   test("rejects an unknown component, and passes on a failure", async () => {
     const world = await install("compose");
     await expect(world.logs(["standalon"])).rejects.toThrow('unknown component "standalon"');
 
     world.fault = (call) => (/ logs /.test(call) ? "refused" : undefined);
-    expect((await world.logs()).exit).toBe(1);
+    expect(await world.logs()).toMatchObject({
+      exit: 1,
+      errors: expect.stringContaining("failed"),
+    });
   });
 });

@@ -151,7 +151,7 @@ export class World {
   #machine(controller) {
     const failed = { status: 1, output: "", errors: "connection refused" };
     let isKilled = false;
-    const run = async (name, all, { input, variables, cwd, onLine }) => {
+    const run = async (name, all, { input, variables, cwd, onLine, onText }) => {
       const words = all.filter((word) => !/^--(?:kube-)?context=/.test(word));
       const text = [name, ...words].join(" ");
       this.contexts?.push(all.find((word) => !words.includes(word))?.split("=")[1] ?? text);
@@ -175,6 +175,7 @@ export class World {
         if (typeof error !== "string") throw error;
         ended = { ...failed, errors: error };
       }
+      if (ended.output) onText?.(ended.output, "stdout");
       if (ended.errors) onLine?.(ended.errors);
       return ended;
     };

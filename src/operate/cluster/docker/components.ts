@@ -1,19 +1,14 @@
 /** Reads the containers of a Compose project for `status` and `logs`. */
 
 import { addressOf } from "../address.ts";
-import {
-  type LogCommand,
-  type LogOptions,
-  listComponents,
-  type Running,
-  type Workload,
-} from "../components.ts";
+import { listComponents, type Running, type Workload } from "../components.ts";
 import type { Container } from "../observations/observations.ts";
 import { identityOf, systemOf } from "../system.ts";
 import { containerOf } from "./containers.ts";
+import { listLogCommands } from "./logs.ts";
 import { isOneOff, projectLabel } from "./objects.ts";
 import { isProvablyOurs } from "./ownership.ts";
-import { composeWords, nameServices, type Project } from "./project.ts";
+import type { Project } from "./project.ts";
 
 /** Returns the cluster's own containers. The project may also have those of an application. */
 export async function readProjectComponents(project: Project): Promise<Running> {
@@ -41,7 +36,7 @@ export async function readProjectComponents(project: Project): Promise<Running> 
     components: listComponents([...services.values()].flatMap(toWorkload), now),
     address: addressOf(system),
     otherFolder: isOwnFolder ? undefined : origin,
-    listLogCommands: (chosen, options) => [createLogCommand(project, chosen, options)],
+    listLogCommands: (chosen, options) => listLogCommands(project, containers, chosen, options),
   };
 }
 
@@ -52,23 +47,4 @@ function toWorkload(containers: readonly Container[]): readonly Workload[] {
     containers,
     images: containers.map(({ image }) => image),
   }));
-}
-
-function createLogCommand(
-  project: Project,
-  containers: readonly Container[],
-  { follows, tail, since }: LogOptions,
-): LogCommand {
-  const words = [
-    "logs",
-    ...(follows ? ["--follow"] : []),
-    ...(tail === undefined ? [] : [`--tail=${tail}`]),
-    ...(since === undefined ? [] : [`--since=${typeof since === "number" ? `${since}s` : since}`]),
-    ...nameServices(containers),
-  ];
-
-  // Docker Compose finds the containers by the project's name, so it needs neither the files nor their passwords.
-  return project.hasDockerCompose
-    ? { command: [project.engine.program, "compose", `--project-name=${project.name}`, ...words] }
-    : { command: [...composeWords(project), ...words], cwd: project.folder };
 }

@@ -83,13 +83,15 @@ function findMainContainer(pod: Pod, now: number): Container | undefined {
 
 function createLogCommand(
   namespace: Namespace,
-  { name, pod }: Container,
-  { follows, tail, since }: LogOptions,
+  { name, pod, state }: Container,
+  { follows, isPrevious, tail, since }: LogOptions,
 ): LogCommand {
   const start = typeof since === "number" ? `--since=${since}s` : `--since-time=${since}`;
   const options = [
     ...(pod ? [`--container=${pod.container}`] : []),
     ...(follows ? ["--follow"] : []),
+    // Until a container runs again, its plain log is that of the run that has just ended.
+    ...(isPrevious && state === "running" ? ["--previous"] : []),
     ...(tail === undefined ? [] : [`--tail=${tail}`]),
     ...(since === undefined ? [] : [start]),
   ];
