@@ -15,7 +15,7 @@ const notice = defineNotices({
  * changes although the cluster file has none.
  */
 export function warnOfOtherRelease(before: Snapshot | undefined): readonly Notice[] {
-  const release = before?.resolved ? undefined : before?.stamp?.toolVersion;
+  const release = before?.stamp?.toolVersion;
   if (release === undefined || release === toolVersion) return [];
 
   return [notice("other-release", { release, current: toolVersion })];

@@ -26,7 +26,7 @@ import type { Rebuild } from "../shell.ts";
 import { counterpartOf, predecessors, snapshotsIn } from "./folder.ts";
 import { sharedDisks } from "./neighbours.ts";
 import { dataLocationInputs, warnOfOtherTarget } from "./other-targets.ts";
-import { pairUp } from "./pairing.ts";
+import { pairUp, type SnapshotPair } from "./pairing.ts";
 import { withSamePlaceholders } from "./placeholders.ts";
 import { withNewlySharedData } from "./sharing.ts";
 import {
@@ -55,6 +55,8 @@ export interface ComparisonRequest {
   readonly outputFolders?: readonly [YamlFolder, YamlFolder] | undefined;
   /** The output folder of each cluster and target, if the programs have `out` settings. Replaces `outputFolders`. */
   readonly clusterOutputs?: readonly OutputPlacement[] | undefined;
+  /** Set by `diff --against`: replaces generated files by the committed ones, where those differ in their release. */
+  readonly withBuiltFiles?: (pair: SnapshotPair) => SnapshotPair;
   /** Set by `build`, where `cluster` and `targets` decide about subfolders. Otherwise they only select. */
   readonly isBuild?: boolean;
   /** The arguments for printed `milvusc build` commands. The comparison adds `--cluster` and `--target`. */
@@ -105,7 +107,7 @@ export async function compareVersions(
     const options = { ...selection, ...request.rebuild.options };
     const out = outOf(pair.after ?? pair.before, request);
     const difference = await comparePair(
-      await withSamePlaceholders(pair),
+      await withSamePlaceholders(request.withBuiltFiles?.(pair) ?? pair),
       { ...request.rebuild, options, out },
       earlier,
       request.loadPlatform,

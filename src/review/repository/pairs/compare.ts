@@ -17,6 +17,7 @@ import { targetEntries } from "../../targets.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
 import type { OutputLocations, Session, Versions } from "../session.ts";
+import { withBuiltFiles } from "./built-files.ts";
 import { placeAtFluxFolder, placeAtInstalledOutput, placeInOwnFolders } from "./out-folders.ts";
 
 const notice = defineNotices({
@@ -44,6 +45,7 @@ export async function compare(session: Session, versions: Versions): Promise<Com
     cluster,
     outputFolders,
     clusterOutputs,
+    withBuiltFiles: (pair) => withBuiltFiles(session, pair),
     sources: clusters
       .filter(({ deployment }) => deployment.name === (cluster ?? deployment.name))
       .map((resolved) => sourceFrom(disk, out, resolved)),
