@@ -1,9 +1,9 @@
 /** Gathers the codes of all parts. One code can have several reporters, such as `diff` and `apply`. */
 import { changeKinds } from "../review/changes/compare.ts";
+import { rankInDiff } from "../review/changes/guards.ts";
 import type { ChangeKind } from "../review/changes/kind.ts";
 import { deletedDeployment } from "../review/changes/kinds/deletions.ts";
 import { unexplained } from "../review/changes/kinds/unexplained.ts";
-import { rankInDiff } from "../review/changes/refusal.ts";
 import { allCodes } from "../review/codes.ts";
 import { refusalKinds } from "./apply/codes/index.ts";
 import { systemRules } from "./doctor/rules/index.ts";

@@ -14,10 +14,10 @@ import { syntaxCodes } from "../compiler/syntax/diagnostics.ts";
 import {
   changeCodes,
   includeCodes,
-  refusedCodes,
   shortHandoverCode,
   unexplainedCode,
 } from "./changes/diagnostics.ts";
+import { allowCodesOfGuards } from "./changes/guards.ts";
 import { fileCodes, projectCodes } from "./lint/diagnostics.ts";
 import { targetEntries } from "./targets.ts";
 
@@ -47,10 +47,9 @@ export const programCodes: readonly string[] = [
   ...afterRules.flatMap(codesOf),
   unexplainedCode,
   shortHandoverCode,
-  ...refusedCodes,
-  // The refusals of `apply` that an `allow` lifts.
+  ...allowCodesOfGuards.filter((code) => !Object.hasOwn(changeCodes, code)),
+  // The refusal of `apply` that an `allow` lifts.
   "foreign-project",
-  "dropped-protection",
 ];
 
 /**

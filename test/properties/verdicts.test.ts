@@ -6,8 +6,8 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { changeKinds } from "../../src/review/changes/compare.ts";
+import { rankInDiff } from "../../src/review/changes/guards.ts";
 import { isAtLeastRank } from "../../src/review/changes/kind.ts";
-import { rankInDiff } from "../../src/review/changes/refusal.ts";
 import { allCodes } from "../../src/review/codes.ts";
 import { rankedEdits } from "../review/changes/ranked-edits.ts";
 import { distributed } from "../review/changes/support.ts";
@@ -144,6 +144,7 @@ const mildChanges: Readonly<Record<string, string>> = {
   "removed-object": "workloads, claims and addresses have kinds of their own",
   "rolling-restart": "a short handover is an outage, and an uncertain one a gap",
   "unprotected-claims": "nothing is deleted now",
+  "unprotected-port": "nothing closes",
   "updated-in-place": "no container is replaced",
   "variable-place": "the place stays the same",
 };

@@ -9,7 +9,7 @@ import { isKubernetes, isMilvus } from "../../compiler/model/queries.ts";
 import { formatCores, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
 import { joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Difference } from "../../review/changes/difference.ts";
-import { stepsOfApply } from "../../review/changes/refusal.ts";
+import { stepsOfApply } from "../../review/changes/guards.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";

@@ -82,9 +82,11 @@ async function changeLines(
   return differences.flatMap((difference) => {
     const { changes, warnings, consents = [] } = difference;
     const lines: string[] = [];
-    for (const { message, allowed } of changes)
+    for (const { rank, message, allowed } of changes)
       if (allowed !== undefined)
-        lines.push(`accepted data at risk: ${message} (allowed: ${allowed})`);
+        lines.push(
+          `accepted${rank === "data" ? " data at risk" : ""}: ${message} (allowed: ${allowed})`,
+        );
     const { procedure } = withShownMove(call, difference);
     // A hook prints no script. The same build by hand does.
     if (procedure && moves.includes(difference) && !isInHook(call.host))

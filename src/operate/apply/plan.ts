@@ -7,6 +7,7 @@ import { allowancesOf, usedUpHelp } from "../../review/changes/allow.ts";
 import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../../review/changes/files/snapshot.ts";
+import { guardOf, guards } from "../../review/changes/guards.ts";
 import { noteOf, titles } from "../../review/changes/headings.ts";
 import { findKeptNodes } from "../../review/changes/kept-nodes.ts";
 import { type Change, type Limit, reaches } from "../../review/changes/kind.ts";
@@ -24,18 +25,12 @@ import type { Findings, Installed } from "./installer.ts";
 import { isUsedUp, singleUseCodes } from "./record/allows.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
 import { warnAfterStop } from "./record/long-stop.ts";
-import { refuseDroppedProtections, warnOfDroppedProtections } from "./record/protections.ts";
+import { warnOfDroppedProtections } from "./record/protections.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
 import { overruleUnstarted } from "./record/unstarted.ts";
 import { findUndercutVersion, weighVersions } from "./record/versions.ts";
-import {
-  confirmableCodes,
-  downgradeCodes,
-  joinRefusals,
-  refuseChanges,
-  seriesCodes,
-} from "./refusals.ts";
+import { downgradeCodes, joinRefusals, refuseChanges, seriesCodes } from "./refusals.ts";
 
 type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" | "steps";
 
@@ -52,8 +47,11 @@ export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly presence: "none" | "part" | "whole";
 }
 
-/** The installers look for the Secrets themselves, and rank each patch by what it changes. */
-const replacedCodes = ["missing-secret", "changed-patch"];
+/** The installers rank each patch by what it changes. The table of guards has the reasons for the others. */
+const replacedCodes = [
+  "changed-patch",
+  ...Object.keys(guards).filter((code) => guards[code]?.exceptions?.apply),
+];
 
 /** Each installer removes such a component, or names it as kept. */
 const removalCodes = ["removed-component", "removed-console"];
@@ -68,7 +66,8 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const wanted = await readSide(
     after === snapshot.files ? snapshot : { ...snapshot, files: after },
   );
-  const compared = before && (await compareSides(snapshot, before, after));
+  const wasProduction = installed.evidence?.survey.record?.isProduction;
+  const compared = before && (await compareSides(snapshot, before, after, wasProduction));
   const found = { installed: compared?.installedView, missing, wanted };
 
   const { evidence } = installed;
@@ -119,10 +118,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   };
 
   const forget = platform.forget?.(built.view);
-  const refusals = [
-    ...joinRefusals(installed.refusals, refuseChanges(difference, forget)),
-    ...(history ? refuseDroppedProtections(built.resolved.deployment, history) : []),
-  ];
+  const refusals = joinRefusals(installed.refusals, refuseChanges(difference, forget));
   const caveat = warnOfDroppedProtections(history);
   const usesAllow = caveat !== undefined || changes.some(({ allowed }) => allowed !== undefined);
 
@@ -184,10 +180,13 @@ function compareWithHistory(
   platform: Platform,
   presence: Plan["presence"],
 ): readonly Change[] {
-  const { last, wanted, source, existing } = history;
+  const { last, wanted, source, existing, record } = history;
+  const isProduction = view.isProduction || record?.isProduction;
   const isNew = source === "nothing" && existing.length === 0;
   const changes =
-    presence === "whole" || isNew ? [] : compareSummaries(last, wanted, view, platform);
+    presence === "whole" || isNew
+      ? []
+      : compareSummaries(last, wanted, { ...view, isProduction }, platform);
 
   const newest = findUndercutVersion(history);
   const downgrades = newest
@@ -275,11 +274,11 @@ function accept(
   { resolved: { deployment } }: Built,
   history: History | undefined,
 ): Change {
-  const isConfirmable = confirmableCodes.includes(change.code);
+  const isConfirmable = guardOf(change)?.confirmation !== undefined;
   if (!isConfirmable && change.allowed === undefined) return change;
 
   const written = isConfirmable
-    ? deployment.allowances.filter(({ code }) => code === "manual-step")
+    ? deployment.allowances.filter(({ code }) => code === guardOf(change)?.allow)
     : allowancesOf(change, deployment);
   if (written.length === 0) return change;
 
@@ -315,10 +314,14 @@ async function compareSides(
   snapshot: Snapshot,
   before: readonly YamlFile[],
   after: Snapshot["files"],
+  wasProduction?: boolean,
 ): Promise<{ changes: readonly Change[]; installedView: ClusterView; comparison: Comparison }> {
   const counterpart = after.filter((file) => "documents" in file);
   const views = [
-    await readSide({ ...snapshot, files: before, counterpart }),
+    {
+      ...(await readSide({ ...snapshot, files: before, counterpart })),
+      isProduction: wasProduction,
+    },
     await readSide(after === snapshot.files ? snapshot : { ...snapshot, files: after }),
   ] as const;
 

@@ -1,6 +1,6 @@
 /**
- * Decides which changes `apply` must not make. A change that needs a further step is refused, unless it is listed.
- * procedures/remedies.ts adds the upgrade, rollback or move that would make it.
+ * Words the refusals of the changes that the table of guards stops (review/changes/guards.ts).
+ * procedures/remedies.ts adds the upgrade, rollback or move that would make such a change.
  */
 
 import { rangeOf } from "../../base/text/lines.ts";
@@ -8,18 +8,13 @@ import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import { usedUpHelp } from "../../review/changes/allow.ts";
 import { copyableCodes, type Difference } from "../../review/changes/difference.ts";
+import { downgradeCodes, guardOf, seriesCodes, stepsOfApply } from "../../review/changes/guards.ts";
 import { type Change, isUnaccepted } from "../../review/changes/kind.ts";
-import {
-  confirmableCodes,
-  downgradeCodes,
-  needsStep,
-  seriesCodes,
-} from "../../review/changes/refusal.ts";
 import { summarize } from "../../review/changes/summary.ts";
 import { refusalCodeOf } from "./codes/index.ts";
 import type { Refusal } from "./installer.ts";
 
-export { confirmableCodes, downgradeCodes, seriesCodes };
+export { downgradeCodes, seriesCodes };
 
 /** Returns the refusals for these changes. `forget` is the command that deletes the record of the data check. */
 export function refuseChanges(
@@ -129,8 +124,10 @@ function refuseRootPassword(change: Change): Refusal {
   };
 }
 
+/** The plan no longer has the changes whose step the installer takes. */
 function lacksStep(change: Change): boolean {
-  return needsStep(change) && change.allowed === undefined;
+  const isStepLeft = change.needsManualStep === true && stepsOfApply.includes(change.code);
+  return (guardOf(change) !== undefined || isStepLeft) && change.allowed === undefined;
 }
 
 function refuseStep(change: Change, forget: string | undefined): Refusal {
@@ -152,9 +149,8 @@ function refuseStep(change: Change, forget: string | undefined): Refusal {
   }
 
   if (code === "first-start-setting") return refuseRootPassword(change);
-  if (!confirmableCodes.includes(code)) return { code, reason, remedy: [help] };
 
-  const confirmation =
-    "To confirm that you'll do this step yourself, add this to the cluster file:";
-  return { code, reason, remedy: [change.why, help, confirmation, '  allow manual-step "REASON"'] };
+  const { allow, confirmation } = guardOf(change) ?? {};
+  if (confirmation === undefined) return { code, reason, remedy: [help] };
+  return { code, reason, remedy: [change.why, help, confirmation, `  allow ${allow} "REASON"`] };
 }

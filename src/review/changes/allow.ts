@@ -10,8 +10,9 @@ import { commentLine } from "../../compiler/emit/yaml.ts";
 import type { Allowance, Deployment } from "../../compiler/model/schema.ts";
 import { allowsOf, isFor } from "../../compiler/read/allow.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { refusedCodes, shortHandoverCode, unexplainedCode } from "./diagnostics.ts";
+import { shortHandoverCode, unexplainedCode } from "./diagnostics.ts";
 import { type Snapshot, sourcesOf } from "./files/snapshot.ts";
+import { guardOf } from "./guards.ts";
 import type { Change } from "./kind.ts";
 
 export interface Acceptance {
@@ -33,8 +34,7 @@ export const usedUpHelp =
  */
 export function allowCodeOf({ code, rank }: Pick<Change, "code" | "rank">): string {
   if (code === unexplainedCode || code === shortHandoverCode) return code;
-  if (rank === "data") return "data-left-behind";
-  return refusedCodes.includes(code) ? code : "manual-step";
+  return guardOf({ code, rank })?.allow ?? "manual-step";
 }
 
 /** Returns the `allow` to type and where it goes, for a sentence that goes on after "add". */
@@ -51,7 +51,7 @@ export function describeAllow(change: Change, after: Snapshot | undefined): stri
   return `\`allow ${code}${scope} "REASON"\` to the cluster's definition${aside}`;
 }
 
-/** Returns the `allow` for a risk to data or a short handover. Only `diff` takes one for other changes. */
+/** Returns the `allow` for a risk to data or a short handover. refusal-report.ts finds that of the other guards. */
 export function acceptanceOf(
   change: Change,
   before: Snapshot,

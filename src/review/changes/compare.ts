@@ -5,6 +5,7 @@
 
 import type { View } from "../../compiler/read/view.ts";
 import type { ValueReader } from "./components.ts";
+import { guardOf } from "./guards.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
 import { accessChanges } from "./kinds/access.ts";
 import { fewerChannels, permanentChannels } from "./kinds/channels.ts";
@@ -21,6 +22,7 @@ import { addedMembers } from "./kinds/members.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
 import { outages } from "./kinds/outage.ts";
 import { placeChanges } from "./kinds/places.ts";
+import { droppedProtection, unprotectedPort } from "./kinds/protections.ts";
 import { refusals } from "./kinds/refused.ts";
 import { releaseChanges } from "./kinds/releases.ts";
 import { restarts } from "./kinds/restart.ts";
@@ -38,6 +40,7 @@ export const changeKinds: readonly ChangeKind[] = [
   replacedStore,
   movedNeighbour,
   foreignStore,
+  droppedProtection,
   ...refusals,
   refusedClaim,
   ...outages,
@@ -51,6 +54,7 @@ export const changeKinds: readonly ChangeKind[] = [
   ...manualSteps,
   ambiguousStore,
   ...accessChanges,
+  unprotectedPort,
   ...restarts,
   ...costs,
   unknownEffect,
@@ -83,6 +87,16 @@ export function compareViews(
     kind.find(comparison, platform).map((found) => changeOf(kind, found)),
   );
   return { changes: worstFirst(changes), comparison };
+}
+
+/** Returns the changes from one deployment to another that a guard stops, unless an `allow` accepts them. */
+export function findGuardedChanges(
+  before: View | ClusterView,
+  after: View | ClusterView,
+  platform: Platform,
+): readonly Change[] {
+  const { changes } = compareViews(before, after, platform);
+  return changes.filter((change) => guardOf(change) !== undefined);
 }
 
 export function changeOf(

@@ -5,6 +5,7 @@
  * A user accepts a diagnostic by writing `allow CODE "REASON"` into the program.
  */
 import { defineCodes, message } from "../../base/diagnostics/define.ts";
+import { allowCodesOfGuards } from "./guards.ts";
 
 /**
  * The code of an edit whose effect milvusc does not know. Only `diff` reports it. The user accepts it with
@@ -16,30 +17,11 @@ export const unexplainedCode = "unexplained-change";
 export const shortHandoverCode = "short-handover";
 
 /**
- * The refused changes that `diff` accepts with an `allow` of their own code. The others take `allow manual-step`, as
- * in `apply`. So confirming a new password does not accept an upgrade too.
- */
-export const refusedCodes: readonly string[] = [
-  "other-milvus-line",
-  "skipped-merge",
-  "skipped-version",
-  "older-milvus",
-  "older-patch",
-  "fewer-channels",
-  "immutable-field",
-  "refused-claim",
-  "dropped-section",
-  "missing-secret",
-  "changed-job",
-  "changed-gitops-tool",
-];
-
-/**
  * Whether an `allow` for this code accepts only the change that is made in the same edit. Once the old files have the
  * `allow` too, it accepts nothing more, so a forgotten `allow` cannot hide a later loss.
  */
 export function acceptsChange(code: string): boolean {
-  return ["data-left-behind", "manual-step", unexplainedCode, ...refusedCodes].includes(code);
+  return code === unexplainedCode || allowCodesOfGuards.includes(code);
 }
 
 export const changeCodes = defineCodes({
@@ -156,9 +138,8 @@ export const includeCodes = defineCodes({
 export const comparisonCodes: readonly string[] = [
   ...Object.keys(changeCodes),
   ...Object.keys(includeCodes),
-  // Only `apply` can tell whether an `allow` for these two is needed.
+  // Only `apply` can tell whether this `allow` is needed.
   "foreign-project",
-  "dropped-protection",
   unexplainedCode,
-  ...refusedCodes,
+  ...allowCodesOfGuards,
 ];

@@ -32,6 +32,7 @@ import {
   sourcesOf,
   withoutFiles,
 } from "./files/snapshot.ts";
+import { stepsOfApply } from "./guards.ts";
 import { canApply } from "./installers.ts";
 import { findKeptNodes } from "./kept-nodes.ts";
 import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
@@ -47,7 +48,6 @@ import type { LoadPlatform, Platform } from "./platform.ts";
 import { consentsFor, procedureFor } from "./procedures/procedure.ts";
 import { pvcProcedure } from "./procedures/pvcs.ts";
 import { reclaimStep } from "./procedures/reclaim.ts";
-import { stepsOfApply } from "./refusal.ts";
 import { judgeRelease } from "./releases/judge.ts";
 import type { KeptNodes, ReportedRemoval, ReportedSize } from "./reported.ts";
 import { withRoomEffects } from "./room-effects.ts";

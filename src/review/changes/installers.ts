@@ -3,9 +3,14 @@
 import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
 import type { View } from "../../compiler/read/view.ts";
 
+/** Returns whether the files were generated with `gitops`, so that Argo CD or Flux installs them. */
+export function isSynced({ files }: View): boolean {
+  return gitOpsToolIn(files) !== undefined;
+}
+
 /** False for a part of a parent chart, and for a folder that Argo CD or Flux installs. */
-export function canApply({ hasParent, files }: View): boolean {
-  return !hasParent && gitOpsToolIn(files) === undefined;
+export function canApply(view: View): boolean {
+  return !view.hasParent && !isSynced(view);
 }
 
 /** Returns the command with which an upgrade to another release series begins, in backticks. */

@@ -95,6 +95,8 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly why: string;
   /** The reason in the `allow` that accepts the change. */
   readonly allowed?: string | undefined;
+  /** Set if a guard stops `build` until an `allow` accepts the change, although its own rank is not `data`. */
+  readonly stopsBuild?: true;
 }
 
 export const hintAtApply = "`milvusc apply` can run that command for you.";
@@ -110,10 +112,13 @@ export function isAtLeastRank(rank: Rank, least: Rank): boolean {
 /** A value of `--fail-on`: the mildest rank that fails, or any change that opens access. */
 export type Limit = Rank | "access";
 
-/** Returns whether `--fail-on` stops this change. It never stops one that an `allow` accepts. */
-export function reaches({ rank, opensAccess, allowed }: Change, limit: Limit): boolean {
+/**
+ * Returns whether `--fail-on` stops this change. It never stops one that an `allow` accepts. What stops `build` fails
+ * every rank, because the hook and the Action default to `data`, and may be the only check before a sync.
+ */
+export function reaches({ rank, opensAccess, allowed, stopsBuild }: Change, limit: Limit): boolean {
   if (allowed !== undefined) return false;
-  return limit === "access" ? opensAccess === true : isAtLeastRank(rank, limit);
+  return limit === "access" ? opensAccess === true : (stopsBuild ?? isAtLeastRank(rank, limit));
 }
 
 /** Whether milvusc doesn't know what the change does. Its rank is then the worst that can happen. */

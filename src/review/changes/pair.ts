@@ -21,6 +21,8 @@ export interface ClusterView extends View {
   readonly alone?: (() => View | undefined) | undefined;
   /** The files come from a program that has `project` in `target compose`. */
   readonly hasWrittenProject?: boolean | undefined;
+  /** The cluster file has `environment production`. Generated files don't show that, but the saved state does. */
+  readonly isProduction?: boolean | undefined;
   /** Reads the Compose projects in the folders around the files. */
   readonly projects?: (() => readonly View[]) | undefined;
   /** Set if there is no `.env` here. The machine that runs the cluster may have one. */

@@ -1,66 +1,97 @@
-/** The last step of `diff`: it ranks what `apply` would refuse, and says how a pull request can accept that. */
+/** Asks the table of guards about a comparison, for `diff` and for `build`, and finds the `allow` for each refusal. */
 
 import { isKubernetes } from "../../compiler/model/queries.ts";
 import { describeAllow, findAcceptance, usedUpHelp } from "./allow.ts";
-import { worstRank } from "./compare.ts";
+import { worstFirst, worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
 import { sideOf } from "./files/snapshot.ts";
-import { type Change, ranks } from "./kind.ts";
-import { needsStep, rankInDiff, seriesCodes } from "./refusal.ts";
+import { guardOf, guards, isRefusedByBuild, rankInDiff, seriesCodes } from "./guards.ts";
+import { isSynced } from "./installers.ts";
+import type { Change } from "./kind.ts";
 import { warnOfNeeds } from "./workload-needs.ts";
 
-const gitOpsHelp = "If you use Argo CD or Flux, see `milvusc explain gitops`.";
+const gitOpsHelp = "If you use Argo CD or Flux, see `milvusc explain gitops-upgrades`.";
 
 /** Returns the difference as `diff` reports it. */
 export async function withRefusals(compared: Difference): Promise<Difference> {
   const { before, after } = compared;
   const needs =
     before && after && compared.changes.length > 0 ? await warnOfNeeds(before, after) : [];
-  const warnings = [...compared.warnings, ...needs];
-  const difference = { ...compared, warnings };
+  const difference = { ...compared, warnings: [...compared.warnings, ...needs] };
 
-  const isRefused = (change: Change): boolean => rankInDiff(change) === "refused";
-  const all = [...difference.changes, ...listRefusedDespiteAllow(difference)];
-  if (!all.some(isRefused)) return difference;
+  const all = withSecondGuards(difference);
+  if (!all.some(isGuarded)) return difference;
 
   const changes = await Promise.all(
     all.map((change) =>
-      isRefused(change) ? refuse({ ...change, rank: "refused" }, difference) : change,
+      isGuarded(change) ? refuse({ ...change, rank: rankInDiff(change) }, difference) : change,
     ),
   );
-  changes.sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
-  return { ...difference, changes, rank: worstRank(changes) };
+  return { ...difference, changes: worstFirst(changes), rank: worstRank(changes) };
 }
 
-/** `allow data-left-behind` may be meant for another change, so `apply` still refuses a downgrade or a leap. */
-function listRefusedDespiteAllow({ changes, after }: Difference): readonly Change[] {
-  if (after?.resolved === undefined) return [];
-  return changes
-    .filter((change) => change.rank === "data" && change.allowed !== undefined && needsStep(change))
-    .map((change) => ({ ...change, rank: "refused", object: "milvus", allowed: undefined }));
+/** Returns the difference as `build` sees it: only the changes that can stop it are refused or accepted. */
+export async function withRefusalsOfBuild(difference: Difference): Promise<Difference> {
+  const changes = withSecondGuards(difference).map(async (change) =>
+    isGuarded(change) && (await stopsBuild(change, difference))
+      ? await refuse(change, difference)
+      : difference.changes.filter((own) => own === change),
+  );
+  return { ...difference, changes: (await Promise.all(changes)).flat() };
 }
 
-async function refuse(change: Change, { before, after, target }: Difference): Promise<Change> {
-  if (change.allowed !== undefined) return change;
+/** The comparison has already looked for the `allow` of a change whose own rank is `data`. */
+function isGuarded(change: Change): boolean {
+  return change.rank !== "data" && guardOf(change) !== undefined;
+}
 
-  const views = before && after && [(await sideOf(before)).value, (await sideOf(after)).value];
+/** Adds a refusal for each accepted risk to data that has a guard of its own too, such as a downgrade. */
+function withSecondGuards({ changes, after }: Difference): readonly Change[] {
+  if (after?.resolved === undefined) return changes;
+
+  const refused = changes
+    .filter(({ code, rank, allowed }) => rank === "data" && allowed !== undefined && guards[code])
+    .map(
+      (change): Change => ({ ...change, rank: "refused", object: "milvus", allowed: undefined }),
+    );
+  return [...changes, ...refused];
+}
+
+async function stopsBuild(change: Change, difference: Difference): Promise<boolean> {
+  const hasGitOps = (await viewsOf(difference)).some((view) => view && isSynced(view));
+  return difference.after?.resolved !== undefined && isRefusedByBuild(change, hasGitOps);
+}
+
+async function viewsOf({ before, after }: Difference) {
+  return before && after ? [(await sideOf(before)).value, (await sideOf(after)).value] : [];
+}
+
+async function refuse(change: Change, difference: Difference): Promise<Change> {
+  const { before, after, target } = difference;
+  const refused: Change = (await stopsBuild(change, difference))
+    ? { ...change, stopsBuild: true }
+    : change;
+  if (change.allowed !== undefined) return refused;
+
+  const views = await viewsOf(difference);
   const acceptance = before && after && findAcceptance(change, before, after, views);
-  if (acceptance?.isUsedUp === false) return { ...change, allowed: acceptance.reason };
+  if (acceptance?.isUsedUp === false) return { ...refused, allowed: acceptance.reason };
 
   const isProgram = after?.resolved !== undefined;
   const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
-  const acceptanceHelp = explainAllow(change, describeAllow(change, after), target);
+  const acceptanceHelp = explainAllow(refused, describeAllow(change, after), target);
   const sentences = [
     change.help,
     hasProcedure && gitOpsHelp,
     acceptance ? usedUpHelp : acceptanceHelp,
   ];
-  return { ...change, help: sentences.filter(Boolean).join(" ") };
+  return { ...refused, help: sentences.filter(Boolean).join(" ") };
 }
 
-function explainAllow({ code }: Change, allow: string, target: string): string {
+function explainAllow({ code, stopsBuild }: Change, allow: string, target: string): string {
+  const commands = stopsBuild ? "`milvusc build` and `milvusc diff`" : "`milvusc diff`";
   if (code !== "missing-secret")
-    return `If you keep this change, also add ${allow}, or \`milvusc diff\` will keep refusing it.`;
+    return `If you keep this change, also add ${allow}, or ${commands} will keep refusing it.`;
 
   return isKubernetes(target)
     ? `\`milvusc diff\` doesn't check the running cluster, so confirm that you've done this by adding ${allow}.`

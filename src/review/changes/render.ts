@@ -8,7 +8,7 @@ import { type PrettyStyle, paint, type Tone, wrap } from "../../base/diagnostics
 import { oneLine, rangeOf } from "../../base/text/lines.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
-import { unexplainedCode } from "./diagnostics.ts";
+import { allowCodeOf } from "./allow.ts";
 import type { Difference } from "./difference.ts";
 import { accessSectionTitle, headlineOf, nameCluster, nameSection, titles } from "./headings.ts";
 import { describeKeptNodes } from "./kept-nodes.ts";
@@ -59,9 +59,9 @@ export function notFollowedClause(files: readonly ReportedFile[]): string | unde
  */
 export function acceptanceLine(all: readonly Difference[]): readonly string[] {
   const needsAcceptance = ({ rank, allowed, code, help = "" }: Change) =>
-    rank === "data" &&
+    allowCodeOf({ code, rank }) === "data-left-behind" &&
     allowed === undefined &&
-    ![unexplainedCode, "shared-data"].includes(code) &&
+    code !== "shared-data" &&
     !/allow `?data-left-behind/.test(help);
   const first = all.find(({ changes }) => changes.some(needsAcceptance));
   if (first === undefined) return [];

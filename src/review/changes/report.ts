@@ -14,7 +14,7 @@ import { allowancePath, type Resolved } from "../../compiler/model/origins.ts";
 import { isKubernetes } from "../../compiler/model/queries.ts";
 import type { Allowance } from "../../compiler/model/schema.ts";
 import { unusedAllowances } from "../../compiler/rules/run.ts";
-import { acceptanceOf, componentsHoldingData } from "./allow.ts";
+import { acceptanceOf, allowancesOf, componentsHoldingData } from "./allow.ts";
 import { changeCodes, shortHandoverCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
@@ -23,7 +23,7 @@ import { hasOlderDefaults } from "./migrations/releases.ts";
 import { summarize } from "./summary.ts";
 
 /**
- * Returns one error per store whose data would be left behind. If there are none, returns for each cluster and target
+ * Returns one error per store whose data would be left behind, and per guard that stops the build. If there are none, returns for each cluster and target
  * one warning for all refused changes, one for all outages, and one for each kind that needs a manual step.
  */
 export function diagnose(differences: readonly Difference[]): readonly Diagnostic[] {
@@ -50,6 +50,11 @@ function diagnoseDifference(
   if (after === undefined || program === undefined) return [];
   const before = difference.before ?? withoutFiles(after);
   const errors = changes.flatMap((change) => {
+    if (change.stopsBuild) {
+      for (const allowance of allowancesOf(change, program.deployment)) used.add(allowance);
+      return change.allowed === undefined ? errorOfGuard(change, program) : [];
+    }
+
     const allowance = acceptanceOf(change, before, after)?.allowance;
     if (allowance !== undefined) used.add(allowance);
     return isUnaccepted(change) ? errorFor(change, program, allowance) : [];
@@ -64,7 +69,9 @@ function diagnoseDifference(
   // `missing-secret` means that the new files need a further secret. Compose reads secrets from `.env`, and `build`
   // already lists those that it lacks, so only Kubernetes gets the warning.
   const isOnKubernetes = isKubernetes(after.target);
-  const toWarnOf = changes.filter(({ code }) => code !== "missing-secret" || isOnKubernetes);
+  const toWarnOf = changes
+    .filter(({ code }) => code !== "missing-secret" || isOnKubernetes)
+    .filter(({ rank, stopsBuild }) => rank !== "refused" || !stopsBuild);
   return warningsFor(toWarnOf, program, isFromFirstRelease).filter(({ code }) => {
     const allowance = allowances.find((one) => one.code === code);
     if (allowance !== undefined) used.add(allowance);
@@ -85,6 +92,18 @@ function errorFor(change: Change, program: Resolved, usedUp: Allowance | undefin
           },
         ]
       : [],
+    why,
+    help,
+    params: { what: message },
+  });
+}
+
+/** The error has the code of the guard, as the refusal of `apply` and the change in `diff` do. */
+function errorOfGuard(change: Change, program: Resolved): Diagnostic {
+  const { code, message, why, help } = change;
+  return diagnosticOf(code, changeCodes["refused-change"], "refused", {
+    at: spanOfChange(change, program),
+    severity: "error",
     why,
     help,
     params: { what: message },

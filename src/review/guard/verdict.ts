@@ -11,6 +11,7 @@ import { applicationAbove } from "../../compiler/project/search.ts";
 import type { Difference } from "../changes/difference.ts";
 import { isUnaccepted } from "../changes/kind.ts";
 import { removalSteps } from "../changes/procedures/removal.ts";
+import { withRefusalsOfBuild } from "../changes/refusal-report.ts";
 import { allowancesFor, diagnose } from "../changes/report.ts";
 import { gapsOf } from "../changes/verdict.ts";
 import type { FolderComparison } from "./compare.ts";
@@ -56,8 +57,10 @@ export async function verdictOn(
   // `apply` knows from the record of the cluster whether an `allow` is used up.
   const withHistory = (difference: Difference): Difference =>
     asksCluster ? difference : withoutRevivedAllows(host, difference, "HEAD");
-  const inFolder = comparison.inFolder.map(withHistory);
-  const recovered = comparison.recovered.map(withHistory);
+  const askGuards = async (compared: readonly Difference[]): Promise<readonly Difference[]> =>
+    (await Promise.all(compared.map(withRefusalsOfBuild))).map(withHistory);
+  const inFolder = await askGuards(comparison.inFolder);
+  const recovered = await askGuards(comparison.recovered);
   const compared = [...inFolder, ...recovered];
   const differences = (asksCluster ? compared.map(withoutEarlierOutput) : compared).map(
     (difference) =>

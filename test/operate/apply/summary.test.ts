@@ -1,26 +1,20 @@
 /** The record keeps enough: what two views show of a risk to the data or the login, their summaries show too. */
 import { expect, test } from "vitest";
 import { compareSummaries, summarizeView } from "../../../src/operate/apply/record/summary.ts";
-import {
-  confirmableCodes,
-  downgradeCodes,
-  seriesCodes,
-} from "../../../src/operate/apply/refusals.ts";
 import { loadTarget } from "../../../src/operate/scripts/upgrade/plan.ts";
 import { changeKinds, compareViews } from "../../../src/review/changes/compare.ts";
+import { holdsWhileStopped } from "../../../src/review/changes/guards.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
 import { rankedEdits } from "../../review/changes/ranked-edits.ts";
 import { resolveSources } from "../../support/compile.ts";
 
-const refusedCodes = [...confirmableCodes, ...downgradeCodes, ...seriesCodes, "fewer-channels"];
 /** These harm only containers and objects that exist. */
-const ofRunning = ["recreated-store", "changed-selector", "unsafe-store-restart"];
-/** `apply` reads the labels of the real volume, and never lets Compose replace it. */
-const keptByApply = ["redeclared-volume"];
+const ofRunning = ["recreated-store", "changed-selector"];
+/** `apply` reads the labels of the real volume, and never lets Compose replace it. It also reads the real PVCs. */
+const keptByApply = ["redeclared-volume", "refused-claim"];
 
-const isGuarded = ({ rank, code }) =>
-  (rank === "data" || refusedCodes.includes(code)) &&
-  ![...ofRunning, ...keptByApply].includes(code);
+const isGuarded = (change) =>
+  holdsWhileStopped(change) && ![...ofRunning, ...keptByApply].includes(change.code);
 const listCodes = (changes) =>
   [...new Set(changes.filter(isGuarded).map(({ code }) => code))].sort();
 

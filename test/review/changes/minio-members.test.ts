@@ -24,7 +24,7 @@ test.each([
 test.each([
   ["compose", "kafka, minio(4)", "outage replaced-together"],
   ["k8s", "kafka, minio", "outage replaced-together"],
-  ["k8s", "woodpecker, minio { sync on; heal on }, minio(4)", "refused unsafe-store-restart"],
+  ["k8s", "woodpecker, minio { sync on; heal on }, minio(4)", "data unsafe-store-restart"],
 ])("new credentials on %s with %s delete no pod", async (target, stores, code) => {
   const { errors, codes } = await edit(target, login, stores);
   expect(codes).toContain(code);

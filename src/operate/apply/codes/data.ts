@@ -19,7 +19,7 @@ export const dataRefusals = {
   },
   "dropped-protection": {
     summary:
-      "the cluster file turns off authentication, TLS or the protection of port 9091 in a production cluster",
+      "the cluster file turns off authentication, TLS or the protection of port 9091 in a production or GitOps cluster",
     why: "Applying an old commit by mistake would open the cluster to anyone who can reach it.",
     help:
       "Pull the latest commit. For port 9091, use the setting that the new minor version expects. If the " +

@@ -18,10 +18,15 @@ import {
 /** These objects are deleted and created again. */
 const recreationCodes = ["immutable-field", "rejected-object"];
 
+/** These are harmless for a procedure that stops Milvus first. */
+export const ofRunningMilvus = ["unsafe-store-restart"];
+
 /** The changes and refusals for which each procedure is the needed step. */
 export const settledCodes = {
   upgrade: ["other-milvus-line"],
+  upgradeWithCopy: ["other-milvus-line", ...ofRunningMilvus],
   rollback: [
+    ...ofRunningMilvus,
     ...downgradeCodes,
     ...recreationCodes,
     "refused-claim",
@@ -58,10 +63,7 @@ export function settlePlan(
   return {
     ...plan,
     difference,
-    refusals: [
-      ...joinRefusals(open, refuseChanges(difference, undefined)),
-      ...plan.refusals.filter(({ code }) => code === "dropped-protection"),
-    ],
+    refusals: joinRefusals(open, refuseChanges(difference, undefined)),
   };
 }
 

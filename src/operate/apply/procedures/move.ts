@@ -28,7 +28,7 @@ import {
   toRefuse,
   toRun,
 } from "./cluster.ts";
-import { refuseMoveBesideCopy, refuseStopped, settledCodes } from "./decisions.ts";
+import { ofRunningMilvus, refuseMoveBesideCopy, refuseStopped, settledCodes } from "./decisions.ts";
 import { createMoveEnding } from "./jobs.ts";
 import { openReader } from "./reader.ts";
 import { renderJob } from "./script-run.ts";
@@ -199,7 +199,7 @@ function toProcedure(cluster: Cluster, script: string, notes: readonly string[])
       "stop Milvus, and copy the data",
       "write the generated files, start Milvus, and count the rows again",
     ],
-    settles: settledCodes.move,
+    settles: [...settledCodes.move, ...ofRunningMilvus],
     script,
     words: [],
     afterwards: [

@@ -60,7 +60,7 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
       `write the generated files, start Milvus ${to}, and count the rows again`,
     ],
     manualTask,
-    settles: settledCodes.upgrade,
+    settles: settledCodes.upgradeWithCopy,
     script: renderJob(createCopyingJob(context)),
     words: ["copy", "upgrade"],
     afterwards: [

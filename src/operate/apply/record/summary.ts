@@ -4,7 +4,6 @@
  */
 import { contentHash } from "../../../base/text/hash.ts";
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { managementKeys } from "../../../compiler/catalog/keys/renamed.ts";
 import { currentText, known, type Value } from "../../../compiler/read/value.ts";
 import {
   type Mount,
@@ -14,7 +13,9 @@ import {
   type Workload,
 } from "../../../compiler/read/view.ts";
 import { changeKinds, changeOf } from "../../../review/changes/compare.ts";
+import { holdsWhileStopped } from "../../../review/changes/guards.ts";
 import type { Change } from "../../../review/changes/kind.ts";
+import { protectionKeys } from "../../../review/changes/kinds/protections.ts";
 import {
   forceNewCluster,
   storeVariables,
@@ -30,27 +31,14 @@ import type { Survey } from "./records.ts";
 
 /** The values of these are stored as they are. All others may be secret. */
 const publicKeys = [
-  "common.security.authorizationEnabled",
-  "common.security.tlsMode",
-  ...managementKeys,
+  ...protectionKeys,
   "common.entityExpiration",
   "rootCoord.dmlChannelNum",
   "minio.region",
 ];
 
-/** The kinds below the rank `data` that also concern a cluster which does not run. */
-const lastingCodes = [
-  "other-milvus-line",
-  "skipped-merge",
-  "older-patch",
-  "pinned-version",
-  "fewer-channels",
-  "added-members",
-  "refused-claim",
-  "first-start-setting",
-  "changed-login",
-  "changed-encryption",
-];
+/** No guard stops these, but clients must know of them also if the cluster does not run now. */
+const clientCodes = ["changed-login", "changed-encryption"];
 
 /** Returns what the record keeps of a view. */
 export function summarizeView(view: ClusterView, resolveFolder: Survey["resolveFolder"]): Summary {
@@ -158,7 +146,7 @@ export function compareSummaries(
     toView(after, view),
   );
   return changeKinds
-    .filter(({ rank, code }) => rank === "data" || lastingCodes.includes(code))
+    .filter((kind) => holdsWhileStopped(kind) || clientCodes.includes(kind.code))
     .flatMap((kind) => kind.find(comparison, platform).map((change) => changeOf(kind, change)));
 }
 

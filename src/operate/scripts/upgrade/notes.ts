@@ -3,10 +3,10 @@
 import { findKey } from "../../../compiler/catalog/configuration.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { lineName, lineOf, lines } from "../../../compiler/catalog/version.ts";
-import { gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { listed, milvusComponents } from "../../../compiler/rules/queries.ts";
+import { isSynced } from "../../../review/changes/installers.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
 import type { ClusterVersion } from "./versions.ts";
 
@@ -186,11 +186,15 @@ export function gitOpsNotes(versions: readonly ClusterVersion[]): readonly strin
   if (first?.place.namespace === undefined) return [];
 
   const chart = last?.chart?.text;
-  const needsChart = chart !== first.chart?.text && gitOpsToolIn(first.files) === undefined;
+  const needsChart = chart !== first.chart?.text && !isSynced(first);
   const copy = needsChart ? `set your \`targetRevision\` or HelmRelease to chart ${chart}, ` : "";
+  // With `gitops`, the plan's own edit has the `allow`, and the script builds.
+  const allow = isSynced(first)
+    ? ""
+    : "add the `allow` statement that `milvusc diff` asks for, then build, ";
   return [
     "If you use Argo CD or Flux, suspend it first and run `export SUSPENDED=1`. Before the last " +
-      `step, ${copy}add the \`allow\` statement that \`milvusc diff\` asks for, then build, commit ` +
+      `step, ${copy}${allow}commit ` +
       "and push. Only resume it after that. See `milvusc explain gitops-upgrades`.",
   ];
 }

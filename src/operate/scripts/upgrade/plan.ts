@@ -15,6 +15,7 @@ import type { Step } from "../../../review/changes/step.ts";
 import { isSameDisk } from "../../../review/changes/stores.ts";
 import { loadPlatform } from "../../platforms/index.ts";
 import { withoutContext } from "../kubernetes/workloads.ts";
+import { withAllows } from "./allows.ts";
 import { handOver } from "./handover.ts";
 import { createCopyingJob, type UpgradeJob } from "./job.ts";
 import { gitOpsNotes } from "./notes.ts";
@@ -290,7 +291,8 @@ function rewriteForVersion(
     ? ownValueNotes(before.sources, after.sources, compile)
     : [];
   return (
-    findMovedData(before.view, after.view) ?? { ...after, reasons: [...after.reasons, ...notes] }
+    findMovedData(before.view, after.view) ??
+    withAllows(before, { ...after, reasons: [...after.reasons, ...notes] }, platform, compile)
   );
 }
 

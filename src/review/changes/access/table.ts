@@ -31,6 +31,14 @@ export function readGrants(view: View, other: View): readonly Grant[] {
     );
 }
 
+/** Returns whether anything outside the cluster may connect to a workload, on this port or else on any. */
+export function isReachable(workload: Workload, view: View, port?: number): boolean {
+  return readGrants({ ...view, workloads: [workload] }, view).some(
+    ({ direction, ports }) =>
+      direction === "ingress" && (port === undefined || coversPorts(ports, [port, port])),
+  );
+}
+
 function chooseKey(workload: Workload): string {
   return servesClients(workload) || workload.component === "balancer"
     ? clientKey

@@ -4,6 +4,8 @@
  * - It is generated from a program, in memory. Then `resolved` is set.
  * - An earlier build wrote it. Then `stamp`, the header of the emitted files, is set.
  * - It is hand-written. Then neither is set.
+ *
+ * Both are set if `diff --against` reads the committed files of a program in place of generating them.
  */
 
 import { createCollector, type Result } from "../../../base/diagnostics/diagnostic.ts";
@@ -172,7 +174,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
   if (files.length < snapshot.files.length || !isRecognized)
     return { value: undefined, diagnostics: log.diagnostics };
   const folder = (given.folder ?? "") + snapshot.folder;
-  const milvus = resolved?.deployment.milvusVersion ?? stamp?.milvusVersion;
+  const milvus = stamp?.milvusVersion ?? resolved?.deployment.milvusVersion;
   // Flags fill in what hand-written files lack. They must not override what a program says.
   const facts = milvus === undefined ? given : { load: given.load, milvus };
   const folderName = snapshot.folder.split("/").at(-2) ?? given.folderName;
@@ -215,6 +217,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
           alone: includer && readAlone,
           hasWrittenProject:
             resolved && settingsNamed(resolved.deployment, "compose", "project").length > 0,
+          isProduction: resolved?.deployment.environment === "production",
           projects: await projectsNear(snapshot, view),
           missingEnv: reader.companions?.includes(".env") ? missingEnvOf(snapshot) : undefined,
         };

@@ -45,6 +45,8 @@ function dropsAuthentication({ before, after }: Comparison): boolean {
   return wasOn === true && !isOn;
 }
 
+const tlsKey = "common.security.tlsMode";
+
 export const changedEncryption = defineChange({
   code: "changed-encryption",
   rank: "outage",
@@ -58,8 +60,16 @@ export const changedEncryption = defineChange({
     after: 'standalone < milvus 2.6.27; tls server { certificate secret "milvus-tls" } >',
   },
   find: (comparison) =>
-    findSwitchedSetting(comparison, "TLS for clients", "common.security.tlsMode", ["tls"]),
+    findSwitchedSetting(comparison, "TLS for clients", tlsKey, ["tls"]).map((change) => ({
+      ...change,
+      opensAccess: tlsModeOf(comparison.after) < tlsModeOf(comparison.before),
+    })),
 });
+
+/** 0 is no TLS, 1 has a certificate for the server, and 2 asks clients for one too. */
+function tlsModeOf(view: View): number {
+  return Number(resolvedOf(settingOf(view, tlsKey))) || 0;
+}
 
 function findSwitchedSetting(
   { before, after, isOtherInstallation }: Comparison,

@@ -3,6 +3,7 @@
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
+import { isSynced } from "../installers.ts";
 import { defineChange } from "../kind.ts";
 import { about, quoteObject } from "../sentences.ts";
 import { redeclaredVolume } from "./compose-volumes.ts";
@@ -81,7 +82,7 @@ const unsafeStoreRestart = defineChange({
   code: "unsafe-store-restart",
   rank: "outage",
   needsManualStep: true,
-  summary: "the object store that contains Woodpecker's write-ahead log has a rolling restart",
+  summary: "the object store that contains Woodpecker's write-ahead log restarts while Milvus runs",
   why:
     "During the restart, the object store can report existing objects as missing, " +
     "and Woodpecker then drops rows that it has already acknowledged.",
@@ -100,16 +101,18 @@ const unsafeStoreRestart = defineChange({
 
     return comparison.components
       .filter(({ replaced }) => replaced.some(({ name }) => store.workloads.includes(name)))
-      .filter((change) => change.after.length > 0 && !isInterrupted(change, comparison))
+      .filter((change) => change.after.length > 0)
       .map((change) => ({
         ...describeReplacement(change),
         ...about(
           namesOf(change.replaced),
-          "will restart one replica at a time while Woodpecker writes its log there",
+          // Compose stops all replicas at once, but it doesn't wait for Milvus to stop first.
+          `will restart ${isInterrupted(change, comparison) ? "" : "one replica at a time "}` +
+            "while Woodpecker writes its log there",
         ),
         helpForProgram:
-          "Before you apply this change, run `milvusc stop`, which stops the cluster and keeps its data. " +
-          "See `milvusc explain drain`.",
+          `${isSynced(comparison.after) ? "Before you merge this change, suspend syncing and" : "Before you apply this change,"} ` +
+          "run `milvusc stop`, which stops the cluster and keeps its data. See `milvusc explain drain`.",
         shownValues: [],
         consequence: undefined,
       }));

@@ -5,7 +5,8 @@ import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
 import { known } from "../../../compiler/read/value.ts";
-import type { Store, View, Workload } from "../../../compiler/read/view.ts";
+import { type Store, storeOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { isReachable } from "../access/table.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
@@ -28,13 +29,28 @@ export const changedStoreLogin = defineChange({
       'storage pulsar, minio(4) { credentials { access-key "ops"; secret-key "password2" } } >',
   },
   find: (comparison, platform) =>
-    findStoresWithNewLogin(comparison).map(({ kind, product }) => ({
-      object: product,
-      message: `the credentials for ${product} will change`,
-      causes: [["dependencies", kind, "credentials"]],
-      ...(kind === "objects" && adviseJointRestart(comparison, platform)),
+    findStoresWithNewLogin(comparison).map((store) => ({
+      object: store.product,
+      message: `the credentials for ${store.product} will change`,
+      causes: [["dependencies", store.kind, "credentials"]],
+      ...(store.kind === "objects" && adviseJointRestart(comparison, platform)),
+      ...(opensStore(store, comparison) && { opensAccess: true }),
     })),
 });
+
+/** Returns whether a store that others can reach goes back to having no password, or the one that everybody knows. */
+function opensStore(store: Store, { before, after }: Comparison): boolean {
+  const hasOwnPassword = (view: View): boolean => {
+    const own = storeOf(view, store.kind) ?? store;
+    const standard = loginOf({ ...own, login: {} }, view).password;
+    return !isSameResolved(loginOf(own, view).password, standard);
+  };
+  if (!hasOwnPassword(before) || hasOwnPassword(after)) return false;
+
+  return after.workloads.some(
+    (workload) => store.workloads.includes(workload.name) && isReachable(workload, after),
+  );
+}
 
 /** Returns the workload of a MinIO whose members must all restart at once, because they get new credentials. */
 export function findJointRestart(comparison: Comparison): Workload | undefined {

@@ -14,8 +14,8 @@ import { itemsAt, nodeOf, textAt } from "../../../compiler/read/node.ts";
 import { documentOf } from "../../../compiler/syntax/parse.ts";
 import { acceptsChange } from "../../changes/diagnostics.ts";
 import type { Difference } from "../../changes/difference.ts";
+import { guardOf } from "../../changes/guards.ts";
 import type { Change } from "../../changes/kind.ts";
-import { takesAllow } from "../../changes/refusal.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
 
 const notice = defineNotices({
@@ -29,7 +29,7 @@ const notice = defineNotices({
 export function withoutRevivedAllows(host: Host, difference: Difference, base: string): Difference {
   const changes = difference.changes.map((change): Change => {
     const reason = change.allowed;
-    if (reason === undefined || !takesAllow(change)) return change;
+    if (reason === undefined || guardOf(change) === undefined) return change;
 
     const files = findFilesWith(reason, host, difference, base);
     const [commit] = files.flatMap((file) => findRemoval(reason, host, file, base) ?? []);

@@ -5,8 +5,8 @@
 
 import { allowsInText } from "../../../compiler/read/allow.ts";
 import { acceptanceOf, allowCodeOf, usedUpHelp } from "../../changes/allow.ts";
+import { guardOf } from "../../changes/guards.ts";
 import type { Change } from "../../changes/kind.ts";
-import { takesAllow } from "../../changes/refusal.ts";
 import type { Session } from "../session.ts";
 import type { EditedDeployment } from "./deployments.ts";
 import type { OldAndNewFileTrees } from "./edits.ts";
@@ -20,7 +20,7 @@ export function withAcceptance(
   change: Change,
 ): Change {
   const { before, after } = deployment.difference;
-  if (!takesAllow(change)) return change;
+  if (guardOf(change) === undefined) return change;
   const path = change.at && now.fileOf(change.at);
   const edited = path && (now.changed.get(path) ?? old.changed.get(path))?.id;
   const parts = deployment.sides[1].subjects.flatMap(({ parts = [] }) =>

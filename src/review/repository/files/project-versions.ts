@@ -9,8 +9,8 @@ import { type Acceptance, allowCodeOf } from "../../changes/allow.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { acceptUnmountedDataLoss } from "../../changes/disposal.ts";
 import { type Snapshot, sideOf, sourcesOf } from "../../changes/files/snapshot.ts";
+import { guardOf } from "../../changes/guards.ts";
 import type { Change } from "../../changes/kind.ts";
-import { takesAllow } from "../../changes/refusal.ts";
 import type { ProjectAllow } from "../../lint/project.ts";
 import { Projects, type ProjectsView } from "./projects.ts";
 import { isInside } from "./sources.ts";
@@ -99,7 +99,7 @@ export class ProjectFiles {
     const oldPaths = before || this.#earlier !== this.current ? [pathOf(before ?? latest)] : [];
     const changes: Change[] = [];
     for (const change of difference.changes) {
-      const isOpen = takesAllow(change) && change.allowed === undefined;
+      const isOpen = guardOf(change) !== undefined && change.allowed === undefined;
       const all = isOpen ? this.allowsFor(allowCodeOf(change), oldPaths, [pathOf(latest)]) : [];
       const allows = all.filter(({ isUsedUp }) => !isUsedUp);
       const view = after && allows.length > 0 ? (await sideOf(after)).value : undefined;

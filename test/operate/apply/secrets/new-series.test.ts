@@ -1,7 +1,7 @@
 /** What `apply` checks before Milvus 2.6 stops for 3.0: the files of its new user, and the key for port 9091. */
 
 import { describe, expect, test } from "vitest";
-import { findDroppedProtections } from "../../../../src/operate/apply/record/protections.ts";
+import { findDroppedProtections } from "../../../../src/review/changes/kinds/protections.ts";
 import { milvusc } from "../../../support/command-line.ts";
 import { linesWith } from "../../../support/printed.ts";
 import { describeEngine, setUp } from "../refusals/example.ts";
@@ -95,7 +95,7 @@ describe("the key for port 9091", () => {
   ])("from %s with %s to %s with %s is dropped: %s", (from, before, to, after, isDropped) => {
     const last = { milvus: from, settings: { [before]: "true" } };
     const wanted = { milvus: to, settings: { [after]: "true" } };
-    expect(findDroppedProtections({ last, wanted })).toHaveLength(Number(isDropped));
+    expect(findDroppedProtections(last, wanted)).toHaveLength(Number(isDropped));
   });
 
   test.each([

@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, test } from "vitest";
 import { readValidity } from "../../../../src/base/host/crypto.ts";
-import { findDroppedProtections } from "../../../../src/operate/apply/record/protections.ts";
+import { findDroppedProtections } from "../../../../src/review/changes/kinds/protections.ts";
 import { lastLineOf } from "../../../support/printed.ts";
 import { answer } from "../refusals/example.ts";
 import { program, World } from "../world.ts";
@@ -73,7 +73,7 @@ test.each([
   const [last, wanted] = [before, after].map((mode) => ({
     settings: { "common.security.tlsMode": mode },
   }));
-  expect(findDroppedProtections({ last, wanted })).toEqual(dropped);
+  expect(findDroppedProtections(last, wanted)).toEqual(dropped);
 });
 
 test("in production, each end of authentication needs its own `allow`, and the last line names it", async () => {
@@ -95,7 +95,7 @@ test("in production, each end of authentication needs its own `allow`, and the l
   await succeed(world);
   await world.destroy(["--yes"]);
   world.edit(allowed);
-  expect((await planOf(world)).refusals[0].reason).toMatchSnapshot();
+  expect((await planOf(world)).refusals[0].remedy).toMatchSnapshot();
 });
 
 describe("root's default password", () => {
