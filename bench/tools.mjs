@@ -2,6 +2,7 @@
  * Compares milvusc with the tools that its users already wait for, on the same cluster. The ratios have no limit,
  * because they also change with those tools:
  * MILVUSC_COMPOSE=docker-compose MILVUSC_HELM=helm MILVUSC_HELM_CHART=…/milvus node bench/tools.mjs
+ * MILVUSC_WHEEL names the `milvusc` that pip installed from the wheel, which is then timed too.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -13,6 +14,7 @@ const {
   MILVUSC_COMPOSE: compose,
   MILVUSC_HELM: helm = "helm",
   MILVUSC_HELM_CHART: chart,
+  MILVUSC_WHEEL: wheel,
 } = process.env;
 
 const text = `cluster prod distributed <
@@ -44,6 +46,11 @@ const comparisons = [
   },
 ];
 
+const launchers = Object.entries({
+  "Node.js": [process.execPath, program],
+  ...(wheel && { "the wheel": [wheel] }),
+});
+
 const folder = mkdtempSync(join(tmpdir(), "milvusc-bench-"));
 const runs = count("runs", 15);
 
@@ -67,14 +74,15 @@ try {
       process.stdout.write(`${name}: skipped, needs ${needs}\n`);
       continue;
     }
-    const pair = [[process.execPath, program, ...ours.split(" ")], theirs];
+    const commands = [theirs, ...launchers.map(([, words]) => [...words, ...ours.split(" ")])];
     // The first round fills the caches.
-    const [, ...rounds] = Array.from({ length: runs + 1 }, () => pair.map(timed));
-    const [own, other] = [0, 1].map((at) => median(rounds.map((round) => round[at])));
-    process.stdout.write(
-      `${ours}: ${own.toFixed(0)} ms, ${name}: ${other.toFixed(0)} ms; ` +
-        `${(own / other).toFixed(2)} times\n`,
-    );
+    const [, ...rounds] = Array.from({ length: runs + 1 }, () => commands.map(timed));
+    const [other, ...own] = commands.map((_, at) => median(rounds.map((round) => round[at])));
+    for (const [at, [launcher]] of launchers.entries())
+      process.stdout.write(
+        `${ours} with ${launcher}: ${own[at].toFixed(0)} ms, ${name}: ${other.toFixed(0)} ms; ` +
+          `${(own[at] / other).toFixed(2)} times\n`,
+      );
   }
 } finally {
   rmSync(folder, { recursive: true });
