@@ -452,7 +452,12 @@ const bans: readonly { pattern: RegExp; instead: string; except?: RegExp }[] = [
     instead: "ask src/base/host",
     except: /^src\/base\/host\//,
   },
-  { pattern: /\bMath\.random\b/, instead: "nothing: output is deterministic" },
+  {
+    pattern: /\bMath\.random\b/,
+    instead: "nothing: output is deterministic",
+    // It only chooses when to update its cache.
+    except: /^src\/cli\/start\.ts$/,
+  },
   { pattern: /^export default\b/m, instead: "a named export" },
   { pattern: /^(?:export )?(?:const )?enum\b/m, instead: "a union of literals" },
   { pattern: /\blocaleCompare\b/, instead: "compareText: the same order in every locale" },

@@ -40,7 +40,8 @@ declare const minimumNode: number;
 // npm only warns about `engines`, and an older Node would crash somewhere inside the program.
 if (Number.parseInt(process.versions.node, 10) < minimumNode) {
   process.stderr.write(
-    `milvusc: Node.js ${minimumNode} or later is required, but this is ${process.version}. Update Node.js, or install milvusc's Python wheel, which doesn't need Node.js.\n`,
+    `milvusc: Node.js ${minimumNode} or later is required, but this is ${process.version}. ` +
+      "Update Node.js, or install milvusc's Python wheel, which doesn't need Node.js.\n",
   );
   process.exit(2);
 }
