@@ -7,6 +7,7 @@ import type { Difference } from "../../review/changes/difference.ts";
 import { nameRank, withAccess } from "../../review/changes/headings.ts";
 import { type Change, isAtLeastRank, ranks } from "../../review/changes/kind.ts";
 import { notFollowedClause, perhapsInputsLine } from "../../review/changes/render.ts";
+import { labelOf } from "../../review/changes/subject.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
 import { outcomeOf } from "../diff/engine.ts";
@@ -86,8 +87,8 @@ export async function findUndoneByMerge(call: Call): Promise<Outcome | undefined
 
   const compareWith = (against: string) => outcomeOf(retyped(call, { options: { against } }));
   const [sinceBase, sinceTheirs] = [await compareWith(base), await compareWith("MERGE_HEAD")];
-  const keyOf = ({ cluster, target }: Difference, { code, object }: Change): string =>
-    [cluster, target, code, object].join("\n");
+  const keyOf = ({ cluster, target }: Difference, change: Change): string =>
+    [cluster, target, change.code, labelOf(change)].join("\n");
   const own = new Set(
     sinceBase.differences.flatMap((one) => one.changes.map((change) => keyOf(one, change))),
   );

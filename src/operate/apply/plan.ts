@@ -3,7 +3,7 @@
 import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { YamlFile } from "../../compiler/read/node.ts";
-import { allowancesOf, usedUpHelp } from "../../review/changes/allow.ts";
+import { allowancesOf, withUsedUpAllow } from "../../review/changes/allow.ts";
 import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../../review/changes/files/snapshot.ts";
@@ -16,6 +16,7 @@ import type { Platform } from "../../review/changes/platform.ts";
 import { withSearchEffects } from "../../review/changes/searches.ts";
 import { about } from "../../review/changes/sentences.ts";
 import { patchedGraceIn } from "../../review/changes/stop-times.ts";
+import { haveSameSubjects, partsNamed, titlesOf } from "../../review/changes/subject.ts";
 import { compareTotals } from "../../review/changes/totals.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
 import type { Built } from "../cluster/built.ts";
@@ -85,7 +86,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     ? compareWithHistory(snapshot, history, wanted, platform, presence)
     : [];
   const isNew = (change: Change): boolean =>
-    !ofObjects.some(({ code, object }) => code === change.code && object === change.object);
+    !ofObjects.some((other) => other.code === change.code && haveSameSubjects(other, change));
 
   const isSettled = (change: Change): boolean =>
     removalCodes.includes(change.code) ||
@@ -199,7 +200,7 @@ function compareWithHistory(
     ...changes.filter(({ code }) => !newest || !downgradeCodes.includes(code)),
   ];
   const others = ofData.filter(
-    (change) => !outdated.some(({ object }) => object === change.object),
+    (change) => !outdated.some((other) => haveSameSubjects(other, change)),
   );
   return [...outdated, ...others].map((change) =>
     withCauseAndAcceptance(change, undefined, snapshot),
@@ -245,7 +246,9 @@ function settle(change: Change): readonly Change[] {
   if (downgradeCodes.includes(change.code)) {
     const why =
       "The newer Milvus version never started, so the data is still as the older version left it.";
-    return [{ ...rest, code: "replaced-together", object: "milvus", rank: "outage", why }];
+    return [
+      { ...rest, code: "replaced-together", subjects: partsNamed("milvus"), rank: "outage", why },
+    ];
   }
   if (needsManualStep || change.claimFields) return [];
   if (change.rank !== "refused") return [rest];
@@ -256,7 +259,7 @@ function settle(change: Change): readonly Change[] {
       ...rest,
       code: "updated-in-place",
       rank: "restart",
-      ...about(change.object, "will be recreated"),
+      ...about(titlesOf(change), "will be recreated"),
       why,
     },
   ];
@@ -264,7 +267,7 @@ function settle(change: Change): readonly Change[] {
 
 /** The help of `diff` leads to the plain commands, and the refusal to the options of `apply`. */
 function dropVersionHelp(change: Change): Change {
-  const { help: _, helpForProgram: __, ...rest } = change;
+  const { help: _, helpForProgram: __, usedUpAllow, ...rest } = change;
   return [...downgradeCodes, ...seriesCodes].includes(change.code) ? rest : change;
 }
 
@@ -283,12 +286,7 @@ function accept(
   if (written.length === 0) return change;
 
   const allowance = written.find((candidate) => !isUsedUp(candidate, history));
-  if (allowance === undefined)
-    return {
-      ...change,
-      allowed: undefined,
-      help: [change.help ?? [], usedUpHelp].flat().join(" "),
-    };
+  if (allowance === undefined) return withUsedUpAllow(change);
   return { ...change, allowed: allowance.reason, ...(isConfirmable && { rank: "outage" }) };
 }
 

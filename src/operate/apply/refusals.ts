@@ -6,10 +6,10 @@
 import { rangeOf } from "../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
-import { usedUpHelp } from "../../review/changes/allow.ts";
 import { copyableCodes, type Difference } from "../../review/changes/difference.ts";
 import { downgradeCodes, guardOf, seriesCodes, stepsOfApply } from "../../review/changes/guards.ts";
 import { type Change, isUnaccepted } from "../../review/changes/kind.ts";
+import { labelOf, objectNamesOf } from "../../review/changes/subject.ts";
 import { summarize } from "../../review/changes/summary.ts";
 import { refusalCodeOf } from "./codes/index.ts";
 import type { Refusal } from "./installer.ts";
@@ -85,19 +85,19 @@ export function isRelocation(change: Change): boolean {
 /** Returns one refusal for all these risks to data. One edit of `data` is one risk for each store. */
 export function refuseRisks(risks: readonly Change[]): Refusal {
   const causes = [...Map.groupBy(risks, ({ code }) => code).values()].map((alike) => {
-    const others = alike.slice(1).map(({ store, object }) => store ?? object);
+    const others = alike.slice(1).map((risk) => risk.store ?? labelOf(risk));
     const likewise =
       others.length > 0 ? ` (this also applies to ${listed([...new Set(others)])})` : "";
     return summarize(alike.slice(0, 1)) + likewise;
   });
 
   const [first] = risks;
-  const isUsedUp = risks.some(({ help }) => help?.includes(usedUpHelp));
+  const isUsedUp = risks.some(({ usedUpAllow }) => usedUpAllow !== undefined);
   const ofAllow = isUsedUp
     ? ". The `allow` line in the cluster file accepted an earlier change, and won't cover this one unless " +
       "you give it a new reason"
     : "";
-  const ownHelp = risks.some(isRelocation) ? "" : first?.help?.replace(usedUpHelp, "").trim();
+  const ownHelp = risks.some(isRelocation) ? "" : (first?.usedUpAllow ?? first)?.help;
   return {
     code: "data-left-behind",
     reason: `this change puts data at risk: ${causes.join("; ")}${locate(first?.at)}${ofAllow}`,
@@ -131,11 +131,11 @@ function lacksStep(change: Change): boolean {
 }
 
 function refuseStep(change: Change, forget: string | undefined): Refusal {
-  const { object, message, help = "Revert this change." } = change;
+  const { message, help = "Revert this change." } = change;
   const code = refusalCodeOf(change);
   const reason = `${message}${locate(change.at)}`;
 
-  if (object === "ConfigMap data-check" && forget !== undefined) {
+  if (objectNamesOf(change, "ConfigMap").includes("data-check") && forget !== undefined) {
     const advice =
       "That ConfigMap keeps Milvus from starting on the wrong data. If you've already copied the data to " +
       "the new data stores, delete the ConfigMap and apply again:";
@@ -143,7 +143,7 @@ function refuseStep(change: Change, forget: string | undefined): Refusal {
       code,
       reason:
         "this change points Milvus at different data stores, " +
-        `but the read-only ${object} still lists the old ones`,
+        `but the read-only ${labelOf(change)} still lists the old ones`,
       remedy: [advice, `  ${forget}`],
     };
   }

@@ -25,8 +25,18 @@ export interface Acceptance {
 /** What the old and the new files deploy, as far as they can be read. */
 export type OldAndNewViews = readonly (View | undefined)[];
 
-export const usedUpHelp =
+const usedUpHelp =
   "The existing `allow` only applied to an earlier change. To accept this change too, give the `allow` a new reason.";
+
+/** Returns the change as not accepted, with a help that says why its `allow` doesn't count. */
+export function withUsedUpAllow(change: Change): Change {
+  return {
+    ...change,
+    allowed: undefined,
+    usedUpAllow: change.usedUpAllow ?? { help: change.help },
+    help: [change.help, usedUpHelp].filter(Boolean).join(" "),
+  };
+}
 
 /**
  * The code that an `allow` must name to accept this change. An edit with an unknown effect has a separate code, so that

@@ -146,15 +146,15 @@ function countsOf(workloads: readonly Workload[]): ReadonlyMap<string, number> {
 export function changedReplicaCounts({
   before,
   after,
-}: ComponentChange): readonly { object: string; from: number; to: number }[] {
+}: ComponentChange): readonly { names: readonly string[]; from: number; to: number }[] {
   if (before.length === 0 || after.length === 0) return [];
   const [old, now] = [countsOf(before), countsOf(after)];
   const names = [...new Set([...old.keys(), ...now.keys()])];
   const sumOf = (all: readonly Workload[]) => all.reduce((sum, { count }) => sum + count, 0);
   // If all parts get new names, only the total numbers of replicas can be compared.
   const counts = names.some((name) => old.has(name) && now.has(name))
-    ? names.map((name) => ({ object: name, from: old.get(name) ?? 0, to: now.get(name) ?? 0 }))
-    : [{ object: namesOf(after), from: sumOf(before), to: sumOf(after) }];
+    ? names.map((name) => ({ names: [name], from: old.get(name) ?? 0, to: now.get(name) ?? 0 }))
+    : [{ names: namesOf(after), from: sumOf(before), to: sumOf(after) }];
   return counts.filter(({ from, to }) => from !== to);
 }
 
@@ -239,6 +239,6 @@ export function labelOfPath(path: readonly string[]): string {
   return keys.slice(vagueKey.test(keys.at(-1) ?? "") ? -2 : -1).join(".") || "definition";
 }
 
-export function namesOf(workloads: readonly Workload[]): string {
-  return workloads.map(({ name }) => name).join(", ");
+export function namesOf(workloads: readonly Workload[]): readonly string[] {
+  return workloads.map(({ name }) => name);
 }

@@ -14,7 +14,7 @@ import {
   renderNotice,
   uniqueNotices,
 } from "../../base/diagnostics/notice.ts";
-import { acceptanceOf, describeAllow, type OldAndNewViews, usedUpHelp } from "./allow.ts";
+import { acceptanceOf, describeAllow, type OldAndNewViews, withUsedUpAllow } from "./allow.ts";
 import { findCause } from "./cause.ts";
 import { listChangedValues } from "./changed-values.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
@@ -56,6 +56,7 @@ import type { Rebuild } from "./shell.ts";
 import { findHarmlessScripts } from "./start-scripts.ts";
 import type { Step } from "./step.ts";
 import { patchedGraceIn } from "./stop-times.ts";
+import { allData } from "./subject.ts";
 import { compareTotals, findStatedSize } from "./totals.ts";
 import {
   isUntouched,
@@ -315,7 +316,7 @@ async function compareCluster(
 /** The result for a deployment whose files are gone. */
 export function asDeleted(difference: Difference): Difference {
   const found = {
-    object: "all data",
+    subjects: allData,
     message: "this change deletes the deployment's files",
     causes: [],
   };
@@ -354,12 +355,16 @@ function withFileReader(snapshot: Snapshot, view: ClusterView): ViewWithFiles {
   return { view, read: (path) => read(path.replace(`./${view.folder}`, "./")) };
 }
 
-function helpFor(change: Change, after: Snapshot): string | undefined {
-  if (after.resolved && change.helpForProgram !== undefined) return change.helpForProgram;
+function completeHelp(change: Change, after: Snapshot): Pick<Change, "help" | "helpNamesAllow"> {
+  if (after.resolved && change.helpForProgram !== undefined) return { help: change.helpForProgram };
 
   const isUnknownInYaml = change.code === "unknown-data" && isHandWritten(after);
   const lead = isUnknownInYaml ? "If you're sure that no data moves," : change.acceptance;
-  return lead ? `${change.help} ${lead} add ${describeAllow(change, after)}.` : change.help;
+  if (!lead) return {};
+  return {
+    help: `${change.help} ${lead} add ${describeAllow(change, after)}.`,
+    helpNamesAllow: true,
+  };
 }
 
 export function withCauseAndAcceptance(
@@ -370,16 +375,16 @@ export function withCauseAndAcceptance(
 ): Change {
   const { resolved } = after;
   const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after, views);
-  const help = helpFor(change, after);
   // Own values are the raw values for Helm or the operator that a program passes on with `values`.
   const ownValueSpans = resolved?.ownPlaces?.get(after.target);
   const ownValueSpan =
     ownValueSpans && views && spanOfCausingOwnValue(change, ownValueSpans, views);
   const cause = resolved && findCause(change.causes, resolved.origins, before?.resolved?.origins);
-  return {
+  const placed: Change = {
     ...change,
     at: resolved === undefined ? change.at : (ownValueSpan ?? cause),
-    ...(help !== undefined && { help: acceptance?.isUsedUp ? `${help} ${usedUpHelp}` : help }),
+    ...completeHelp(change, after),
     allowed: acceptance?.isUsedUp ? undefined : acceptance?.reason,
   };
+  return acceptance?.isUsedUp && placed.help !== undefined ? withUsedUpAllow(placed) : placed;
 }

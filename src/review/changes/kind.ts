@@ -10,6 +10,7 @@ import type { IrPath } from "../../compiler/model/origins.ts";
 import type { Comparison } from "./pair.ts";
 import type { Platform } from "./platform.ts";
 import { type Rank, ranks } from "./reported.ts";
+import { type HasSubjects, titlesOf } from "./subject.ts";
 
 export { type Rank, ranks };
 
@@ -39,14 +40,12 @@ export interface ChangeKind {
 }
 
 /** What `find` returns for one changed object. With the fields of its kind, it makes a `Change`. */
-export interface FoundChange {
-  /** The name of the Compose service, the Kubernetes object or the section of Helm values. */
-  readonly object: string;
-  /** Each of them, if `object` lists several. */
+export interface FoundChange extends HasSubjects {
+  /** The workloads that the change replaces or patches, or the objects that it leaves behind. */
   readonly objects?: readonly string[] | undefined;
   /** The component whose containers are replaced. Its name is the same in every format. */
   readonly component?: string;
-  /** A sentence that says what will happen, and to what: see sentences.ts. Plans don't print `object` next to it. */
+  /** A sentence that says what will happen, and to what: see sentences.ts. Plans don't print the subjects next to it. */
   readonly message: string;
   /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
   readonly consequence?: string | undefined;
@@ -95,11 +94,20 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly why: string;
   /** The reason in the `allow` that accepts the change. */
   readonly allowed?: string | undefined;
+  /** Set if `help` says which `allow` to add, so that the report needn't repeat it. */
+  readonly helpNamesAllow?: true;
+  /** Set if an `allow` would accept the change, but is used up. It has the help without the sentence that says so. */
+  readonly usedUpAllow?: { readonly help: string | undefined };
   /** Set if a guard stops `build` until an `allow` accepts the change, although its own rank is not `data`. */
   readonly stopsBuild?: true;
 }
 
 export const hintAtApply = "`milvusc apply` can run that command for you.";
+
+/** Returns the names of the workloads or objects that the change touches. */
+export function listTouched(change: FoundChange): readonly string[] {
+  return change.objects ?? titlesOf(change);
+}
 
 export function defineChange(kind: ChangeKind): ChangeKind {
   return kind;

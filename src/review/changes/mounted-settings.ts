@@ -10,6 +10,7 @@ import { configurationLabels, describeSetting, listChangedSettings } from "./cha
 import type { FoundChange } from "./kind.ts";
 import type { Comparison } from "./pair.ts";
 import { quoteObject } from "./sentences.ts";
+import { partsNamed } from "./subject.ts";
 
 /** The entry of `View.others` in which the Compose reader puts the settings of mounted files. */
 const composeEntry = "mounted configuration";
@@ -28,7 +29,7 @@ export function findEditedSettings(name: string, comparison: Comparison): FoundC
   const texts = values.map(({ text, isOnlyNamed }) => (isOnlyNamed ? `${text} changed` : text));
   const more = texts.length > mostKeys ? ` and ${texts.length - mostKeys} more` : "";
   return {
-    object: name,
+    subjects: partsNamed(name),
     message:
       `Milvus settings will change in ${name === composeEntry ? "a mounted file" : quoteObject(name)} ` +
       `(${texts.slice(0, mostKeys).join(", ")}${more})`,

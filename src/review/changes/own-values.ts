@@ -20,6 +20,7 @@ import type { OldAndNewViews } from "./allow.ts";
 import { configurationLabels } from "./changed-values.ts";
 import type { Change } from "./kind.ts";
 import { predicateOf } from "./sentences.ts";
+import { isOnlyAbout } from "./subject.ts";
 
 const notice = defineNotices({
   "dropped-passwords-file": {
@@ -48,9 +49,9 @@ export function spanOfCausingOwnValue(
   [before, after]: OldAndNewViews,
 ): Span | undefined {
   if (before === undefined || after === undefined) return undefined;
-  const { object, changedLabels = [] } = change;
+  const { changedLabels = [] } = change;
   const all = editsOf(before, after, places);
-  const inSection = all.filter(({ path }) => path.includes(object));
+  const inSection = all.filter(({ path }) => path.some((key) => isOnlyAbout(change, key)));
   const edits = inSection.length > 0 ? inSection : all;
   const words = predicateOf(change).split(/[\s,;:"`()/=]+/);
   const mentionedEdit = edits.find(

@@ -7,6 +7,7 @@ import type { View } from "../../compiler/read/view.ts";
 import { restartPause } from "../../compiler/survival/members.ts";
 import type { Snapshot } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";
+import { labelOf } from "./subject.ts";
 
 const notice = defineNotices({
   "missing-pause": {
@@ -40,10 +41,10 @@ export function withMissingPause(
   const remedy = resolved
     ? "`milvusc apply` adds a pause for you"
     : "To add a pause, set `minReadySeconds`";
-  const caveat = notice("missing-pause", { store: change.object, remedy });
+  const caveat = notice("missing-pause", { store: labelOf(change), remedy });
   return {
     ...change,
     caveats: [...(change.caveats ?? []), caveat],
-    gaps: [...(change.gaps ?? []), notice("uninterrupted-writes", { store: change.object })],
+    gaps: [...(change.gaps ?? []), notice("uninterrupted-writes", { store: labelOf(change) })],
   };
 }

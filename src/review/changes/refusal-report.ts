@@ -1,13 +1,14 @@
 /** Asks the table of guards about a comparison, for `diff` and for `build`, and finds the `allow` for each refusal. */
 
 import { isKubernetes } from "../../compiler/model/queries.ts";
-import { describeAllow, findAcceptance, usedUpHelp } from "./allow.ts";
+import { describeAllow, findAcceptance, withUsedUpAllow } from "./allow.ts";
 import { worstFirst, worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
 import { sideOf } from "./files/snapshot.ts";
 import { guardOf, guards, isRefusedByBuild, rankInDiff, seriesCodes } from "./guards.ts";
 import { isSynced } from "./installers.ts";
 import type { Change } from "./kind.ts";
+import { partsNamed } from "./subject.ts";
 import { warnOfNeeds } from "./workload-needs.ts";
 
 const gitOpsHelp = "If you use Argo CD or Flux, see `milvusc explain gitops-upgrades`.";
@@ -52,7 +53,12 @@ function withSecondGuards({ changes, after }: Difference): readonly Change[] {
   const refused = changes
     .filter(({ code, rank, allowed }) => rank === "data" && allowed !== undefined && guards[code])
     .map(
-      (change): Change => ({ ...change, rank: "refused", object: "milvus", allowed: undefined }),
+      (change): Change => ({
+        ...change,
+        rank: "refused",
+        subjects: partsNamed("milvus"),
+        allowed: undefined,
+      }),
     );
   return [...changes, ...refused];
 }
@@ -80,12 +86,9 @@ async function refuse(change: Change, difference: Difference): Promise<Change> {
   const isProgram = after?.resolved !== undefined;
   const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
   const acceptanceHelp = explainAllow(refused, describeAllow(change, after), target);
-  const sentences = [
-    change.help,
-    hasProcedure && gitOpsHelp,
-    acceptance ? usedUpHelp : acceptanceHelp,
-  ];
-  return { ...refused, help: sentences.filter(Boolean).join(" ") };
+  const sentences = [change.help, hasProcedure && gitOpsHelp, !acceptance && acceptanceHelp];
+  const explained = { ...refused, help: sentences.filter(Boolean).join(" ") };
+  return acceptance ? withUsedUpAllow(explained) : explained;
 }
 
 function explainAllow({ code, stopsBuild }: Change, allow: string, target: string): string {

@@ -17,6 +17,7 @@ import { removalSteps } from "./procedures/removal.ts";
 import type { ReportedDifference, ReportedFile } from "./reported.ts";
 import { asSentence, joinAlike, predicateOf } from "./sentences.ts";
 import type { Step } from "./step.ts";
+import { haveSameSubjects, labelOf } from "./subject.ts";
 import { withoutRepeats } from "./summary.ts";
 import { describeTotals } from "./totals.ts";
 
@@ -58,11 +59,11 @@ export function notFollowedClause(files: readonly ReportedFile[]): string | unde
  * an edit with an unknown effect, which needs another `allow`, and if the change's help says it.
  */
 export function acceptanceLine(all: readonly Difference[]): readonly string[] {
-  const needsAcceptance = ({ rank, allowed, code, help = "" }: Change) =>
+  const needsAcceptance = ({ rank, allowed, code, helpNamesAllow }: Change) =>
     allowCodeOf({ code, rank }) === "data-left-behind" &&
     allowed === undefined &&
     code !== "shared-data" &&
-    !/allow `?data-left-behind/.test(help);
+    !helpNamesAllow;
   const first = all.find(({ changes }) => changes.some(needsAcceptance));
   if (first === undefined) return [];
 
@@ -223,11 +224,11 @@ export function reportOf(difference: Difference): ReportedDifference {
   const warnings = difference.warnings.map(renderNotice);
   const procedure = difference.procedure && reportedProcedure(difference.procedure);
   const changes = difference.changes.map(
-    ({ code, rank, opensAccess, object, message, why, help, allowed, gaps, at }) => ({
+    ({ code, rank, opensAccess, subjects, message, why, help, allowed, gaps, at }) => ({
       code,
       rank,
       ...(opensAccess && { opensAccess }),
-      object,
+      object: labelOf({ subjects }),
       message,
       why,
       help,
@@ -274,12 +275,10 @@ function withSharedRemarks(lines: readonly ChangeLine[]): readonly ChangeLine[] 
 
 /** A workload can't restart while Kubernetes rejects its update, so its line says what the restart depends on. */
 function withBlockedRestarts(changes: readonly Change[]): readonly Change[] {
-  const rejected = changes.flatMap(({ code, object }) =>
-    code === "immutable-field" ? object : [],
-  );
+  const rejected = changes.filter(({ code }) => code === "immutable-field");
   return changes.map((change) =>
     ["replaced-together", "rolling-restart"].includes(change.code) &&
-    rejected.includes(change.object)
+    rejected.some((other) => haveSameSubjects(change, other))
       ? { ...change, message: `${change.message}, but only if Kubernetes accepts the update` }
       : change,
   );

@@ -10,6 +10,7 @@ import { changeOf, worstFirst } from "./compare.ts";
 import type { Change } from "./kind.ts";
 import { tooLittleRoom } from "./kinds/loaded-data.ts";
 import { copiesOf, describeLack, roomOfCopy, searchersIn } from "./room.ts";
+import { isOnlyAbout, partsNamed } from "./subject.ts";
 
 const notice = defineNotices({
   "loaded-data-fits": { effect: "none", text: message`whether the loaded data still fits` },
@@ -42,8 +43,9 @@ export function withRoomEffects(
   const shrinks = room < roomOfCopy(before);
   const names = searchersIn(after).map(({ name }) => name);
   const cause = changes.find(
-    ({ code, object }) =>
-      shrinkingCodes.includes(code) && [...names, "collections"].includes(object),
+    (change) =>
+      shrinkingCodes.includes(change.code) &&
+      [...names, "collections"].some((name) => isOnlyAbout(change, name)),
   );
 
   if (need === undefined)
@@ -51,7 +53,7 @@ export function withRoomEffects(
 
   if (shrinks && room < need.bytes) {
     const shortage = changeOf(tooLittleRoom, {
-      object: [...new Set(names)].join(", "),
+      subjects: partsNamed(...new Set(names)),
       message: `${need.basis}, ${describeLack(after, need.bytes)}`,
       ...(need.help && { help: need.help }),
       at: cause?.at,

@@ -16,11 +16,12 @@ import { isKubernetes } from "../../compiler/model/queries.ts";
 import { nameInProgram } from "../../compiler/read/groups.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { changeOf, worstFirst } from "./compare.ts";
-import type { Change } from "./kind.ts";
+import { type Change, listTouched } from "./kind.ts";
 import { shortHandover } from "./kinds/loaded-data.ts";
 import { memoryOf } from "./room.ts";
 import { quoteObject } from "./sentences.ts";
 import { type Grace, type StopTime, stopTimeOf } from "./stop-times.ts";
+import { partsNamed } from "./subject.ts";
 
 const notice = defineNotices({
   "handover-in-time": {
@@ -78,8 +79,10 @@ function stopsAll({ code, rank }: Change): boolean {
 }
 
 /** The nodes of a resource group go by names such as `queryNode hot`, and a Deployment of the chart by its role. */
-function isAbout({ object, objects = [object] }: Change, { name }: Workload): boolean {
-  return objects.some((other) => `${other} `.toLowerCase().startsWith(`${name} `.toLowerCase()));
+function isAbout(change: Change, { name }: Workload): boolean {
+  return listTouched(change).some((other) =>
+    `${other} `.toLowerCase().startsWith(`${name} `.toLowerCase()),
+  );
 }
 
 function isReplacedTogether(node: Workload, changes: readonly Change[]): boolean {
@@ -137,7 +140,7 @@ function describeKill(handover: Handover, sides: Sides): Change {
   const consequence = `each old node of ${quoteObject(node.name)} will have ${time}`;
 
   return changeOf(shortHandover, {
-    object: node.name,
+    subjects: partsNamed(node.name),
     message:
       change.code === "rolling-restart"
         ? `${change.message}, and each old node will have ${time}`

@@ -18,11 +18,19 @@ export async function differenceWithoutSecrets(difference: Difference): Promise<
     ...difference,
     note: note && hide(note),
     changes: changes.map((change) => {
-      const object = change.at ? pathOutsideSecrets(change.object, change.at) : change.object;
+      // The name of a key can continue inside a secret value.
+      const shorten = (name: string) => (change.at ? pathOutsideSecrets(name, change.at) : name);
+      const message = change.subjects.reduce(
+        (text, { name }) => text.replaceAll(name, () => shorten(name)),
+        change.message,
+      );
       return {
         ...change,
-        object: hide(object),
-        message: hide(change.message.replaceAll(change.object, () => object)),
+        subjects: change.subjects.map((subject) => ({
+          ...subject,
+          name: hide(shorten(subject.name)),
+        })),
+        message: hide(message),
         why: hide(change.why),
         ...(change.help && { help: hide(change.help) }),
       };

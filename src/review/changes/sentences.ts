@@ -3,35 +3,37 @@
  * and no full stop, so that a diagnostic or a refusal can include it.
  */
 
-import { listed } from "../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { FoundChange } from "./kind.ts";
+import { type ChangeSubject, labelOf, partsNamed } from "./subject.ts";
 
-type Described = Pick<FoundChange, "object" | "message">;
+type Described = Pick<FoundChange, "subjects" | "message">;
 
-/** Quotes the names in the `object` of a change, as in `Deployment "proxy"` or `"etcd" and "minio"`. */
-export function quoteObject(object: string): string {
-  return quoteObjects([object]);
+/** Quotes names that a view uses, as in `Deployment "proxy"` or `"etcd" and "minio"`. */
+export function quoteObject(names: string | readonly string[]): string {
+  return quoteSubjects(partsNamed(...[names].flat()));
 }
 
-/** Returns the fields of a change whose sentence starts with its object. Such changes can share a sentence. */
-export function about(object: string, predicate: string): Described {
-  return { object, message: `${quoteObject(object)} ${predicate}` };
+/** Returns the fields of a change whose sentence starts with its subjects. Such changes can share a sentence. */
+export function about(names: string | readonly string[], predicate: string): Described {
+  const subjects = partsNamed(...[names].flat());
+  return { subjects, message: `${quoteSubjects(subjects)} ${predicate}` };
 }
 
-/** Returns what the message says about its object. If it doesn't start with the object, that is the whole message. */
-export function predicateOf({ object, message }: Described): string {
-  const subject = `${quoteObject(object)} `;
-  return message.startsWith(subject) ? message.slice(subject.length) : message;
+/** Returns what the message says about its subjects. If it doesn't start with them, that is the whole message. */
+export function predicateOf({ subjects, message }: Described): string {
+  const start = `${quoteSubjects(subjects)} `;
+  return message.startsWith(start) ? message.slice(start.length) : message;
 }
 
-/** Returns one sentence for changes with the same predicate. It names at most `most` objects. */
+/** Returns one sentence for changes with the same predicate. It names at most `most` subjects. */
 export function joinAlike(changes: readonly Described[], most = Infinity): string {
   const [first] = changes;
   if (first === undefined) return "";
 
   const predicate = predicateOf(first);
-  const objects = changes.map(({ object }) => object);
-  return predicate === first.message ? predicate : `${quoteObjects(objects, most)} ${predicate}`;
+  const subjects = changes.flatMap((change) => change.subjects);
+  return predicate === first.message ? predicate : `${quoteSubjects(subjects, most)} ${predicate}`;
 }
 
 /** Adds the capital letter and the full stop. Paths, and names that are always lower case, keep their spelling. */
@@ -41,16 +43,18 @@ export function asSentence(message: string): string {
 }
 
 /** Kubernetes objects of one kind share that word, as in `Deployments "proxy" and "datanode"`. */
-function quoteObjects(objects: readonly string[], most = Infinity): string {
-  const all = [...new Set(objects.flatMap((object) => object.split(", ")))];
+export function quoteSubjects(subjects: readonly ChangeSubject[], most = Infinity): string {
+  const all = uniqueBy(subjects, (subject) => labelOf({ subjects: [subject] }));
   const shown = all.length > most ? all.slice(0, most - 1) : all;
-  const byKind = Map.groupBy(shown, (name) => /^([A-Z][A-Za-z]+) \S+$/.exec(name)?.[1]);
+  const byKind = Map.groupBy(shown, (subject) =>
+    subject.kind === "object" ? subject.objectKind : undefined,
+  );
 
   const names = [...byKind].flatMap(([kind, own]) =>
-    own.map((name, index) => {
+    own.map(({ name }, index) => {
       if (kind === undefined) return `"${name}"`;
       const lead = index > 0 ? "" : `${own.length > 1 ? pluralOf(kind) : kind} `;
-      return `${lead}"${name.slice(kind.length + 1)}"`;
+      return `${lead}"${name}"`;
     }),
   );
   return listed(shown === all ? names : [...names, `${all.length - shown.length} more`]);

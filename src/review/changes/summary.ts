@@ -2,15 +2,16 @@
 
 import type { Change } from "./kind.ts";
 import { joinAlike, predicateOf } from "./sentences.ts";
+import { isOnlyAbout, titlesOf } from "./subject.ts";
 
 const mostParts = 5;
 
 /** Returns the changes without a smaller amount that the line of the restart shows. That line gets its reason. */
 export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
-  const isShownBy = ({ restates = [], object, rank }: Change, other: Change): boolean =>
+  const isShownBy = ({ restates = [], subjects, rank }: Change, other: Change): boolean =>
     restates.length > 0 &&
     other.rank === rank &&
-    other.objects?.includes(object) === true &&
+    other.objects?.some((name) => isOnlyAbout({ subjects }, name)) === true &&
     restates.every((text) => other.shownValues?.includes(text));
 
   return changes
@@ -27,9 +28,7 @@ export function summarize(changes: readonly Change[]): string {
     [...Map.groupBy(some, predicateOf).values()].map((group) => joinAlike(group, mostParts));
 
   // A smaller amount must not vanish in "and 9 more".
-  const reduced = changes.flatMap(({ code, object }) =>
-    code === "reduced-resources" ? object : [],
-  );
+  const reduced = changes.filter(({ code }) => code === "reduced-resources").flatMap(titlesOf);
   const lines = withoutRepeats(changes);
   const isReduction = ({ code, objects = [], shownValues = [] }: Change): boolean =>
     code === "reduced-resources" ||

@@ -14,9 +14,10 @@ import { keyWeight } from "./harmless.ts";
 import type { Change } from "./kind.ts";
 import { changedChart, chartChange } from "./kinds/costs.ts";
 import { unknownData } from "./kinds/data.ts";
+import { allData, topic } from "./subject.ts";
 
 export function unknownChange(message: string): Change {
-  return changeOf(unknownData, { object: "all data", message, causes: [] });
+  return changeOf(unknownData, { subjects: allData, message, causes: [] });
 }
 
 /** Whether the user has edited nothing that belongs to this hand-written deployment. */
@@ -164,7 +165,7 @@ export function unseenChartChange(
   const [old, now] = sides.map(([, view]) => (view.isChartAssumed ? undefined : view.chart?.text));
   const isSeen = old !== undefined && now !== undefined && old !== now;
   if (isSeen || !from || !to || from === to) return [];
-  return [changeOf(changedChart, { ...chartChange(from, to), object: "chart" })];
+  return [changeOf(changedChart, { ...chartChange(from, to), subjects: topic("chart") })];
 }
 
 function hasImageTag({ root }: View): boolean {

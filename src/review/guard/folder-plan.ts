@@ -13,6 +13,7 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Difference } from "../changes/difference.ts";
+import { labelOf } from "../changes/subject.ts";
 import { findIncluder, readFolder, sourceFrom } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import { targetEntries } from "../targets.ts";
@@ -99,7 +100,7 @@ function joinSides(ours: FolderPlan, theirs: FolderPlan): FolderPlan {
     warnings: uniqueNotices(sides.flatMap(({ warnings }) => warnings)),
     changes: uniqueBy(
       sides.flatMap(({ changes }) => changes),
-      ({ object, message }) => `${object} ${message}`,
+      (change) => `${labelOf(change)} ${change.message}`,
     ),
   }));
 

@@ -14,6 +14,7 @@ import { loadYaml } from "../../compiler/read/yaml.ts";
 import { compareViews } from "../changes/compare.ts";
 import type { Change } from "../changes/kind.ts";
 import type { Platform } from "../changes/platform.ts";
+import { isOnlyAbout } from "../changes/subject.ts";
 import type { Note, Obstacle } from "./draft.ts";
 import type { Difference } from "./ledger.ts";
 
@@ -181,10 +182,10 @@ export function takenByOtherProjects(
 export function movedData(before: View, after: View, platform: Platform): Obstacle[] {
   return compareForSwitch(before, after, platform)
     .filter(({ rank, code }) => rank === "data" || code === "immutable-field")
-    .map(({ object, message, store: product }): Obstacle => {
+    .map(({ subjects, message, store: product }): Obstacle => {
       const store = before.stores[after.stores.findIndex((one) => one.product === product)];
       const workload = before.workloads.find(
-        ({ name }) => name === store?.workloads[0] || name === object,
+        ({ name }) => name === store?.workloads[0] || isOnlyAbout({ subjects }, name),
       );
       return {
         what: `no cluster file can match these files exactly. With the closest one, ${message}`,

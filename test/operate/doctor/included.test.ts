@@ -9,6 +9,7 @@ import { givenOf, readFileView } from "../../../src/operate/cluster/files.ts";
 import { changesOf } from "../../../src/operate/doctor/changes.ts";
 import { redact } from "../../../src/operate/doctor/redact.ts";
 import { apply } from "../../../src/operate/doctor/remedies.ts";
+import { isOnlyAbout } from "../../../src/review/changes/subject.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { savedNames, savedText } from "./support.ts";
@@ -103,7 +104,7 @@ test.each([
   const { view: running } = await observe({ "cluster.mvs": program.replace(";", "; attu;") });
 
   const changes = changesOf({ files, file, running, members: [] });
-  expect(changes.filter(({ object }) => object === "attu")).toHaveLength(count);
+  expect(changes.filter((change) => isOnlyAbout(change, "attu"))).toHaveLength(count);
 });
 
 test("a broken override file is reported, and not left out", async () => {

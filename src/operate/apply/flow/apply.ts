@@ -188,6 +188,6 @@ async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
 }
 
 function summarizePlan({ difference, fields, removed, refusals, steps }: Plan): unknown {
-  const changes = difference.changes.map(({ object, message }) => [object, message]);
+  const changes = difference.changes.map(({ subjects, message }) => [subjects, message]);
   return [changes, fields, removed, refusals, steps.map((step) => printStep(step))];
 }

@@ -8,6 +8,7 @@ import { noteOf, titles } from "../../../review/changes/headings.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { setsCopies } from "../../../review/changes/kinds/groups.ts";
 import { copiesOf } from "../../../review/changes/room.ts";
+import { topic } from "../../../review/changes/subject.ts";
 import { outageRefusals } from "../codes/outages.ts";
 import type { Findings, Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
@@ -110,5 +111,15 @@ function toOutage({ code, reason }: Refusal): readonly Change[] {
   if (!isOutage(code)) return [];
 
   const { why } = outageRefusals[code];
-  return [{ code, rank: "outage", object: "Milvus", message: reason, why, source: "", causes: [] }];
+  return [
+    {
+      code,
+      rank: "outage",
+      subjects: topic("Milvus"),
+      message: reason,
+      why,
+      source: "",
+      causes: [],
+    },
+  ];
 }

@@ -1,7 +1,7 @@
 /** Compares two renderings of the chart, and words the result for the plan. */
 
 import { changedPaths, fieldsOf, isSame, listOf } from "../../../compiler/read/fields.ts";
-import type { Change } from "../../../review/changes/kind.ts";
+import { type Change, listTouched } from "../../../review/changes/kind.ts";
 import {
   findSame,
   isWorkload,
@@ -87,7 +87,7 @@ export function findOtherRestarts(
 ): readonly Change[] {
   const sections = ranked
     .filter(({ code }) => restartCodes.includes(code))
-    .flatMap(({ object, objects = [object] }) => objects)
+    .flatMap(listTouched)
     .map((name) => name.toLowerCase().replaceAll("coordinator", "coord"));
   const isRanked = ({ metadata }: KubeObject): boolean =>
     sections.some((section) => metadata.name.includes(`-${section.replace(/\W.*/, "")}`));

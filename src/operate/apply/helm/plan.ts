@@ -12,6 +12,7 @@ import { type Installation, subchartName } from "../../../compiler/emit/charts/i
 import { isWithin } from "../../../compiler/model/value-keys.ts";
 import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
+import { isOnlyAbout, titlesOf } from "../../../review/changes/subject.ts";
 import type { Built } from "../../cluster/built.ts";
 import { findRollbackTarget } from "../../cluster/helm/history.ts";
 import { type Release, readComputedValues } from "../../cluster/helm/release.ts";
@@ -134,7 +135,9 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     ...findOtherRestarts(recorded, rendered, ranked),
     ...findLostAnnotations(unannotated, live),
   ];
-  const drifted = drift.changes.filter(({ object }) => rendered.map(titleOf).includes(object));
+  const drifted = drift.changes.filter((change) =>
+    rendered.some((object) => isOnlyAbout(change, titleOf(object))),
+  );
 
   const plan: ReleasePlan = {
     before,
@@ -249,7 +252,7 @@ async function describeDrift(
     return drift.fields;
 
   const objects = rendered.filter((object) =>
-    drift.changes.some((change) => change.object === titleOf(object)),
+    drift.changes.some((change) => isOnlyAbout(change, titleOf(object))),
   );
   const upgraded = { ...seen, release: { ...release, objects } };
   return (await readDrift(namespace, upgraded, [...beside, ...rendered])).fields;
@@ -359,10 +362,10 @@ function describeState({ release }: Seen, { setUp }: Decision): readonly string[
 }
 
 /** The help for a field that cannot change is to delete the StatefulSet, and to keep its pods. */
-function isStatefulSetDeleted({ code, object }: Change, { release, live }: Seen): boolean {
+function isStatefulSetDeleted(change: Change, { release, live }: Seen): boolean {
   const isDeleted = (rendered: KubeObject): boolean =>
     rendered.kind === "StatefulSet" &&
-    rendered.metadata.name.includes(object.toLowerCase()) &&
+    titlesOf(change).some((section) => rendered.metadata.name.includes(section.toLowerCase())) &&
     !findSame(live, rendered);
-  return code === "immutable-field" && (release?.objects.some(isDeleted) ?? false);
+  return change.code === "immutable-field" && (release?.objects.some(isDeleted) ?? false);
 }

@@ -3,7 +3,7 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
-import type { Change } from "../../../review/changes/kind.ts";
+import { type Change, listTouched } from "../../../review/changes/kind.ts";
 import { type DryRun, dryRunApply } from "../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
@@ -138,8 +138,9 @@ export async function readApplied(
       ...leftovers.stopped.flatMap(refuseProtectedRole),
     ],
     steps: planSteps(namespace, wanted, updates, leftovers, outdated.length > 0),
-    isSettled: ({ code, object, objects = [object] }) =>
-      code === "left-in-place" && objects.every((title) => leftTitles.includes(title)),
+    isSettled: (change) =>
+      change.code === "left-in-place" &&
+      listTouched(change).every((title) => leftTitles.includes(title)),
   };
 }
 

@@ -6,7 +6,8 @@ import type { View, Workload } from "../../../compiler/read/view.ts";
 import { restartPause, spareMembers } from "../../../compiler/survival/members.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import { type Change, ranks } from "../../../review/changes/kind.ts";
-import { quoteObject } from "../../../review/changes/sentences.ts";
+import { quoteSubjects } from "../../../review/changes/sentences.ts";
+import { isOnlyAbout } from "../../../review/changes/subject.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Plan } from "../plan.ts";
@@ -57,7 +58,8 @@ function findRestarts(
     if (store === undefined) return [];
 
     const change = rolling.find(
-      ({ object, objects }) => object === titleOf(statefulSet) || objects?.includes(store.name),
+      (restart) =>
+        isOnlyAbout(restart, titleOf(statefulSet)) || restart.objects?.includes(store.name),
     );
     return change ? { change, store, statefulSet, pods: selectPods(statefulSet, live) } : [];
   });
@@ -92,7 +94,7 @@ function findOutage(restart: Restart): readonly Change[] {
       code: "replaced-together",
       rank: "outage",
       message: `${change.message}, ${condition}`,
-      consequence: `${quoteObject(change.object)} will restart ${condition}`,
+      consequence: `${quoteSubjects(change.subjects)} will restart ${condition}`,
       why:
         `Writes need ${members.length - spare} of the ${members.length} replicas, so they will fail ` +
         "while another replica restarts.",

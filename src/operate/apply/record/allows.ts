@@ -4,6 +4,7 @@ import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import type { Allowance } from "../../../compiler/model/schema.ts";
 import { allowanceKey } from "../../../review/changes/allow.ts";
 import type { Change } from "../../../review/changes/kind.ts";
+import { labelOf } from "../../../review/changes/subject.ts";
 import type { Summary, UsedAllow } from "./format.ts";
 import type { History } from "./history.ts";
 
@@ -40,7 +41,7 @@ export function addUses(
       id: identify(allowance),
       changes: changes
         .filter(({ allowed }) => allowed === allowance.reason)
-        .map(({ code, object }) => `${code}: ${object}`),
+        .map((change) => `${change.code}: ${labelOf(change)}`),
       goal: hashGoal(wanted),
     }));
   return [...earlier, ...added];

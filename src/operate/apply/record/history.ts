@@ -5,6 +5,7 @@ import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
+import { dataOf } from "../../../review/changes/subject.ts";
 import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
 import { migratePasswords } from "./migrations/old-records.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
@@ -204,7 +205,7 @@ export function findOutdatedData({ survey, wanted, outdated }: History): readonl
       .map(({ workload, kind, source }) => ({
         code: "outdated-data",
         rank: "data",
-        object: `data of ${workload}`,
+        subjects: dataOf(workload),
         message: `the data of ${workload} was migrated away from ${kind} ${source}`,
         why: "Milvus would start without the rows written since the migration.",
         help: "Use the version of the cluster file that has the new location.",

@@ -1,6 +1,7 @@
 /** Adds the secrets to a plan: those to generate, the password of root, and the values that cannot work. */
 
 import type { Change } from "../../../review/changes/kind.ts";
+import { topic } from "../../../review/changes/subject.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
@@ -18,7 +19,7 @@ import { listGeneratedKeys } from "./store.ts";
 const newPassword: Change = {
   code: "changed-login",
   rank: "outage",
-  object: "root password",
+  subjects: topic("root password"),
   message: "the root password will be changed",
   why: "Clients will need the new password.",
   source: "milvusc explain passwords",

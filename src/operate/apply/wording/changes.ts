@@ -4,6 +4,7 @@ import { type PrettyStyle, paint, type Tone } from "../../../base/diagnostics/re
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { stableVersion } from "../../../compiler/catalog/version.ts";
 import type { Change } from "../../../review/changes/kind.ts";
+import { isOnlyAbout } from "../../../review/changes/subject.ts";
 import type { Sign } from "../fields.ts";
 import type { Plan } from "../plan.ts";
 import { type WordedField, wordFields } from "./fields.ts";
@@ -80,11 +81,11 @@ export function listConsequences({ difference, fields, removed }: Plan): readonl
   if (fields.length + removed.length === 0) return difference.changes;
 
   const listed = [...fields.map(({ object, path }) => object ?? path[0]), ...removed];
-  const isRepeated = ({ code, rank, object, help }: Change): boolean =>
+  const isRepeated = ({ code, rank, subjects, help }: Change): boolean =>
     repeatingCodes.includes(code) &&
     rank === "restart" &&
     help === undefined &&
-    listed.includes(object);
+    listed.some((name) => isOnlyAbout({ subjects }, name));
 
   return difference.changes
     .filter((change) => !isRepeated(change))

@@ -20,6 +20,7 @@ import { quoteObject } from "../sentences.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
 import { isSameResolved } from "../stores.ts";
+import { topic } from "../subject.ts";
 import { handWrittenAt } from "./folder.ts";
 import { compareWithPredecessor } from "./predecessor.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
@@ -113,8 +114,8 @@ function hiddenServices(file: string, application: View, now: View): readonly Fo
   if (names.length === 0) return [];
   return [
     {
-      object: listed(names),
-      message: `Compose will ignore ${file}, so it will no longer start ${quoteObject(names.join(", "))}`,
+      subjects: topic(listed(names)),
+      message: `Compose will ignore ${file}, so it will no longer start ${quoteObject(names)}`,
       why: "Compose only reads one main file, and it prefers the generated compose.yaml.",
       help: "Add Milvus to your application as shown below.",
       causes: [[]],

@@ -9,6 +9,7 @@ import { changeOf } from "../compare.ts";
 import type { Difference } from "../difference.ts";
 import { sharedData } from "../kinds/places.ts";
 import { isSameResolved, isSameStore, shownStore, withoutFileValues } from "../stores.ts";
+import { topic } from "../subject.ts";
 import { type Snapshot, sideOf, withoutFiles } from "./snapshot.ts";
 
 interface BucketUser {
@@ -85,7 +86,7 @@ function withSharedData(
   const { before, after, changes } = difference;
   const shown = withoutFileValues(store, view);
   const change = changeOf(sharedData, {
-    object: "objects",
+    subjects: topic("objects"),
     message: `this cluster and ${owner} will both store their files in ${shownStore(shown, shown)}`,
     why:
       "Each Milvus instance deletes files that aren't listed in its own etcd, " +

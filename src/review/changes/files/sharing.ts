@@ -16,6 +16,7 @@ import { acceptanceOf } from "../allow.ts";
 import { changeOf } from "../compare.ts";
 import type { Difference } from "../difference.ts";
 import { sharedData } from "../kinds/places.ts";
+import { allData } from "../subject.ts";
 import { withoutFiles } from "./snapshot.ts";
 
 type AppliesTo = (one: Difference, other: Difference) => boolean;
@@ -65,7 +66,7 @@ export function withNewlySharedData(differences: readonly Difference[]): readonl
       .flatMap((other) => newFindings(violatedRules, other, difference));
     if (finding === undefined) return difference;
     const { message, why = sharedData.why, help = "", primary } = finding.diagnostic;
-    const found = { object: "all data", message, why, help, at: primary, causes: [] };
+    const found = { subjects: allData, message, why, help, at: primary, causes: [] };
     const change = changeOf(sharedData, found);
     const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after);
     const allowed = acceptance?.isUsedUp ? undefined : acceptance?.reason;

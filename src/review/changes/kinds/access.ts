@@ -18,6 +18,7 @@ import { readGrants } from "../access/table.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
+import { partsNamed, topic } from "../subject.ts";
 
 const notice = defineNotices({
   "outbound-connections": {
@@ -60,7 +61,7 @@ function findAccessChanges(
     const [from, to] = isInbound ? [others, own] : [own, others];
     const ability = verb === "gains" ? "will be able" : "will no longer be able";
     return {
-      object: isInbound ? others : subjects.join(", "),
+      subjects: isInbound ? topic(others) : partsNamed(...subjects),
       message: `${from} ${ability} to connect to ${to}${describeScope(grant, verb)}`,
       causes: guessCauses(grant, comparison.after.target),
       ...(verb === "gains" && { at: grant.at, opensAccess: opensAccess(grant, comparison) }),
@@ -84,7 +85,7 @@ function opensAccess({ direction, peer, key }: ExtraGrant, comparison: Compariso
 
 function describeSubjects(grants: readonly ExtraGrant[]): string {
   const phrases = [...Map.groupBy(grants, ({ way }) => way)].map(([way, own]) =>
-    `${quoteObject(own.map(({ subject }) => subject).join(", "))} ${way}`.trim(),
+    `${quoteObject(own.map(({ subject }) => subject))} ${way}`.trim(),
   );
   return listed(phrases);
 }

@@ -4,6 +4,7 @@ import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
 import { defineChange } from "../kind.ts";
+import { partsNamed } from "../subject.ts";
 import { findVersionChange, versionOf } from "./versions.ts";
 
 const channelsKey = "rootCoord.dmlChannelNum";
@@ -32,7 +33,7 @@ export const fewerChannels = defineChange({
     return findVersionChange(comparison, (old, now) => {
       if (!(to < from) || isAtLeast(old, "2.6.0") || !isAtLeast(now, "2.6.0")) return false;
       return {
-        object: channelsKey,
+        subjects: partsNamed(channelsKey),
         message: `the number of message channels (${channelsKey}) will change from ${from} to ${to}`,
         causes: [["configuration", channelsKey]],
       };
@@ -68,7 +69,7 @@ export const permanentChannels = defineChange({
       "nothing, and milvusc's startup data check would miss writes to the higher-numbered ones.";
     return [
       {
-        object: channelsKey,
+        subjects: partsNamed(channelsKey),
         message: `the number of message channels (${channelsKey}) will change from ${from} to ${to}`,
         causes: [["configuration", channelsKey]],
         at: settings[1]?.at,

@@ -4,6 +4,7 @@ import type { ChartEdit } from "../chart/edits.ts";
 import { podOf, splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { topic } from "../subject.ts";
 
 const mostKeys = 3;
 
@@ -31,7 +32,7 @@ export const unknownEffect = defineChange({
     if (unknown.length === 0 || unknown.some(({ isStep }) => isStep)) return [];
 
     const message = `changing ${listKeys(unknown)} may restart any pod`;
-    return [{ object: listKeys(unknown), message, causes: [], at: unknown[0]?.at }];
+    return [{ subjects: topic(listKeys(unknown)), message, causes: [], at: unknown[0]?.at }];
   },
 });
 
@@ -64,7 +65,7 @@ export function findUpdatedObjects({
     );
 
   return [...Map.groupBy(updates, ({ kinds }) => listed(kinds))].map(([kinds, group]) => ({
-    object: listKeys(group.map(({ edit }) => edit)),
+    subjects: topic(listKeys(group.map(({ edit }) => edit))),
     message: `changing ${listKeys(group.map(({ edit }) => edit))} will make Helm update the ${kinds}`,
     why:
       kinds === "ConfigMap"

@@ -11,6 +11,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
 import { isSameResolved } from "../stores.ts";
+import { partsNamed } from "../subject.ts";
 
 interface KeptClaim {
   readonly workload: Workload;
@@ -38,7 +39,7 @@ function resizedClaims(comparison: Comparison, sign: 1 | -1): readonly FoundChan
     const [from, to] = [before, after].map(({ size }) => parseQuantity(size?.text));
     if (from === undefined || to === undefined || Math.sign(to - from) !== sign) return [];
     return {
-      object: workload.name,
+      subjects: partsNamed(workload.name),
       message:
         `the PVC of ${quoteObject(workload.name)} ${sign > 0 ? "will grow" : "can't shrink"} from ` +
         `${formatBytes(from)} to ${formatBytes(to)}`,
@@ -70,7 +71,7 @@ export const refusedClaim = defineChange({
     ...keptClaims(comparison)
       .filter(({ before, after }) => !isSameResolved(before.storageClass, after.storageClass))
       .map(({ workload, after }) => ({
-        object: workload.name,
+        subjects: partsNamed(workload.name),
         message: `the PVC of ${quoteObject(workload.name)} can't switch to a different storage class`,
         causes: [["targets", comparison.after.target, ""]] as const,
         claimFields: ["class"] as const,

@@ -6,6 +6,7 @@ import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { topic } from "../subject.ts";
 
 export const changedLogin = defineChange({
   code: "changed-login",
@@ -73,7 +74,7 @@ function tlsModeOf(view: View): number {
 
 function findSwitchedSetting(
   { before, after, isOtherInstallation }: Comparison,
-  object: string,
+  name: string,
   key: string,
   cause: IrPath,
 ): readonly FoundChange[] {
@@ -83,9 +84,9 @@ function findSwitchedSetting(
   };
   const [old, now] = [stateIn(before), stateIn(after)];
   if (isOtherInstallation || old === now) return [];
-  const subject = object === "logins" ? "authentication" : object;
+  const subject = name === "logins" ? "authentication" : name;
   const message =
     `${subject} will ` +
     `${now === "" ? "be turned off" : old === "" ? "be turned on" : "change to a different mode"}`;
-  return [{ object, message, causes: [cause], at: settingOf(after, key)?.at }];
+  return [{ subjects: topic(name), message, causes: [cause], at: settingOf(after, key)?.at }];
 }

@@ -5,6 +5,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { topic } from "../subject.ts";
 import { unusedDisks } from "./data.ts";
 
 interface Declaration {
@@ -56,7 +57,7 @@ export function findRedeclared({ before, after, kept }: Comparison): readonly Fo
 
     const offer = hasDevice ? "recreate the volume" : "delete the volume and its data";
     return {
-      object: `volume ${name}`,
+      subjects: topic(`volume ${name}`),
       message: `changing the ${listed(changed)} of volume "${name}" will make Compose offer to ${offer}`,
       causes: [["targets", after.target, `volume-options:${now.key}`] as const],
       store,

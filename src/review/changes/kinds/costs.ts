@@ -9,6 +9,7 @@ import { splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { about } from "../sentences.ts";
+import { topic } from "../subject.ts";
 import { causesOf } from "./causes.ts";
 import { isInterrupted } from "./outage.ts";
 
@@ -159,7 +160,7 @@ export const changedChart = defineChange({
     return [
       {
         ...chartChange(String(step.before), String(step.after)),
-        object: "chart",
+        subjects: topic("chart"),
         objects: kept.map(({ name }) => name),
         rank: kept.some(mayStop) ? "outage" : "restart",
         replacesContainers: true,

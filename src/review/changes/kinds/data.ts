@@ -17,8 +17,9 @@ import { upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { ignoresNewQueue, switchTarget } from "../procedures/queue-switch.ts";
-import { quoteObject } from "../sentences.ts";
+import { quoteObject, quoteSubjects } from "../sentences.ts";
 import { changedNames, contentsOf, isSameDisk, isSameResolved } from "../stores.ts";
+import { allData, dataOf, labelOf, topic } from "../subject.ts";
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
 import { describeMove } from "./moves.ts";
@@ -51,7 +52,7 @@ function findMovedStores(
     const why = resizingRisk(change, comparison);
     const [name = ""] = changedNames(before, after);
     return {
-      object: contentsOf(before),
+      subjects: topic(contentsOf(before)),
       message: describeMove(change, comparison),
       causes: [
         ...(isSameStore
@@ -199,7 +200,7 @@ const movedVolume = defineChange({
         const now = disks.find(({ workload }) => workload === disk.workload) ?? disks[0];
         const isRebound = now !== undefined && hasOtherBacking(disk, now);
         return {
-          object: `data of ${disk.workload}`,
+          subjects: dataOf(disk.workload),
           message: describeUnusedDisk(disk, now),
           causes: [
             ...(isRebound ? [["targets", after.target, "volume-options:"] as const] : []),
@@ -218,7 +219,7 @@ const movedVolume = defineChange({
     // Several stores embedded in Milvus share its volume, which is reported only once.
     return uniqueBy(
       [...found, ...kept.flatMap(addedDataFolders), ...reboundClaims(comparison)],
-      ({ object, message }) => object + message,
+      (change) => labelOf(change) + change.message,
     );
   },
 });
@@ -230,7 +231,7 @@ function addedDataFolders(store: StoreChange): readonly FoundChange[] {
   return after.disks
     .filter((disk) => !before.disks.some((other) => isSameDisk(disk, other)))
     .map(({ workload, path }) => ({
-      object: `data of ${workload}`,
+      subjects: dataOf(workload),
       message: `${quoteObject(workload)} will look for part of its data in a new folder, ${path}`,
       causes: [
         ["components", after.product, "variables", ""],
@@ -276,11 +277,11 @@ export const recreatedStore = defineChange({
         );
       const change = components.find(({ replaced }) => replaced.some(losesData));
       if (change === undefined) return [];
-      const { object, causes, changedLabels } = describeReplacement(change);
+      const { subjects, causes, changedLabels } = describeReplacement(change);
       return {
-        object: contentsOf(before),
+        subjects: topic(contentsOf(before)),
         message:
-          `${quoteObject(object)} has no volume, so it will lose its data when this change ` +
+          `${quoteSubjects(subjects)} has no volume, so it will lose its data when this change ` +
           `recreates it${describeValues(change).details}`,
         changedLabels,
         causes: [...causes, ["dependencies", kind]],
@@ -312,7 +313,7 @@ const changedKey = defineChange({
       if (kind !== "objects" || old === undefined || isSameResolved(old, now)) return [];
       const causes = [["dependencies", kind]] as const;
       return {
-        object: kind,
+        subjects: topic(kind),
         message: `MinIO's encryption key, ${name}, will ${now === undefined ? "be removed" : "change"}`,
         causes,
         at: now?.at,
@@ -338,7 +339,7 @@ export function findDecidingVariables(
   ] as const;
   return changedVariables(comparison)
     .filter((one) => one.isUnknown === isUnknown)
-    .map(({ name, message }) => ({ object: `variable ${name}`, message, causes }));
+    .map(({ name, message }) => ({ subjects: topic(`variable ${name}`), message, causes }));
 }
 
 export const unknownData = defineChange({
@@ -358,7 +359,7 @@ export const unknownData = defineChange({
   find: (comparison) => [
     ...comparison.unknown.map(
       ({ kind, before, after }): FoundChange => ({
-        object: contentsOf(before),
+        subjects: topic(contentsOf(before)),
         message:
           `milvusc can't tell where Milvus stores its ${contentsOf(before)}, ` +
           `because ${listed([...new Set([before, after].flatMap(unreadClausesOf))])}`,
@@ -369,7 +370,7 @@ export const unknownData = defineChange({
     ),
     ...findDecidingVariables(comparison, true).map((one) => ({
       ...one,
-      object: "all data",
+      subjects: allData,
       message: `${one.message}, and the .env file that may set it isn't in this checkout`,
       help: "Keep the environment variable, or run `milvusc diff` on the host that has the .env file.",
     })),

@@ -13,6 +13,7 @@ import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { about } from "../sentences.ts";
 import { isSameResolved } from "../stores.ts";
+import { partsNamed, titlesOf, topic } from "../subject.ts";
 
 const purgedBucket = defineChange({
   code: "purged-bucket",
@@ -31,7 +32,13 @@ const purgedBucket = defineChange({
   find: ({ before, after }, platform) =>
     (isSame(before.root.value, after.root.value) ? [] : (platform.deletions?.(after) ?? []))
       .filter(({ when }) => when === "applied")
-      .map(({ object, message, at }) => ({ object, message, at, causes: [], store: "minio" })),
+      .map(({ object, message, at }) => ({
+        subjects: partsNamed(object),
+        message,
+        at,
+        causes: [],
+        store: "minio",
+      })),
 });
 
 /** The lifetime of rows in seconds. It is infinite if rows never expire, and NaN if the files do not give the value. */
@@ -67,7 +74,7 @@ const expiredRows = defineChange({
       `because ${expirationKey} will be set to ${now.text} seconds`;
     return [
       {
-        object: "old rows",
+        subjects: topic("old rows"),
         message,
         at: now.at,
         causes: [
@@ -106,7 +113,12 @@ export const unprotectedClaims = defineChange({
         (one) =>
           !old.some(({ object, message }) => object === one.object && message === one.message),
       )
-      .map(({ object, message, at }) => ({ object, message, at, causes: [] }));
+      .map(({ object, message, at }) => ({
+        subjects: partsNamed(object),
+        message,
+        at,
+        causes: [],
+      }));
   },
 });
 
@@ -195,8 +207,8 @@ const removedObject = defineChange({
   source: pruningSources,
   example: exampleWithoutObject("ConfigMap", "v1"),
   find(comparison, platform) {
-    const names = findRemovedObjects("other")(comparison, platform).map(({ object }) => object);
-    return names.length === 0 ? [] : [{ ...about(names.join(", "), removedFromFiles), causes: [] }];
+    const names = findRemovedObjects("other")(comparison, platform).flatMap(titlesOf);
+    return names.length === 0 ? [] : [{ ...about(names, removedFromFiles), causes: [] }];
   },
 });
 

@@ -20,6 +20,7 @@ import { defineChange } from "../kind.ts";
 import { type Comparison, checksData } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
 import { contentsOf } from "../stores.ts";
+import { partsNamed, topic } from "../subject.ts";
 
 export interface DoubtfulStore {
   readonly store: Store;
@@ -93,7 +94,7 @@ export const foreignStore = defineChange({
       if (rival === undefined) return [];
       const { name, at } = rival.workload;
       return {
-        object: contentsOf(store),
+        subjects: topic(contentsOf(store)),
         message:
           `Milvus will stop using the host "${dial.host}" on network "${currentText(network.name)}", ` +
           `which leads to service "${name}" in ${at.source.name}`,
@@ -132,7 +133,7 @@ export const ambiguousStore = defineChange({
       : " Because milvusc's startup data check is off, Milvus will start even if that data store is empty.";
     return [
       {
-        object: first.dial.caller.name,
+        subjects: partsNamed(first.dial.caller.name),
         message:
           `${quoteObject(first.dial.caller.name)} may have been connecting to another project's ${hosts} ` +
           `on the shared network "${currentText(first.network.name)}"`,

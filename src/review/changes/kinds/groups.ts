@@ -14,6 +14,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { copiesOf } from "../room.ts";
+import { topic } from "../subject.ts";
 
 const notice = defineNotices({
   "kept-replicas": {
@@ -45,7 +46,7 @@ export const movedCollections = defineChange({
     if (isOtherInstallation || (from || milvusDefaultGroup) === to || !to) return [];
     return [
       {
-        object: "collections",
+        subjects: topic("collections"),
         message: `loaded collections will move from resource group "${from || milvusDefaultGroup}" to "${to}"`,
         causes: [["components", "mixcoord", "resourceGroup"]],
       },
@@ -83,7 +84,7 @@ export const changedCopies = defineChange({
         : `Milvus will load ${counted(to, "in-memory replica")} of each collection instead of ${from}`;
     return [
       {
-        object: "collections",
+        subjects: topic("collections"),
         message: change + describeRoom(after, to),
         causes: [["configuration", from === to ? groupKeys.override : groupKeys.replicas]],
       },
@@ -105,7 +106,7 @@ function findLackingRole({ workloads }: View, copies: number): string | undefine
 
 function describeLackingNodes(role: string, copies: number): FoundChange {
   return {
-    object: "collections",
+    subjects: topic("collections"),
     message: `there won't be enough ${role} nodes for ${copies} in-memory replicas`,
     rank: "outage",
     why: "Each in-memory replica needs its own node, and Milvus refuses to load a collection otherwise.",
@@ -122,7 +123,7 @@ function describeKeptCopies(after: View, from: number, to: number): FoundChange 
   const kept = `collections that are already loaded will keep their ${from} in-memory replicas`;
 
   return {
-    object: "collections",
+    subjects: topic("collections"),
     message: lacking ? `${kept}, but there won't be enough ${lacking} nodes for that many` : kept,
     ...(lacking && {
       rank: "outage",

@@ -6,6 +6,7 @@ import { namesOf } from "../components.ts";
 import { isSynced } from "../installers.ts";
 import { defineChange } from "../kind.ts";
 import { about, quoteObject } from "../sentences.ts";
+import { topic } from "../subject.ts";
 import { redeclaredVolume } from "./compose-volumes.ts";
 import { describeReplacement, isInterrupted } from "./outage.ts";
 
@@ -59,7 +60,7 @@ const changedPatch = defineChange({
     const isOutage = stopped.length > 0;
     return [
       {
-        object: "kubectl patch",
+        subjects: topic("kubectl patch"),
         objects: workloads.map(({ name }) => name),
         message: `you'll need to run \`kubectl patch\` again${describeStop(stopped)}`,
         ifSynced: `a patch to the Helm chart's output will change${describeStop(stopped)}`,

@@ -8,6 +8,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
 import { type Level, printPath } from "../../../compiler/syntax/edit.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
+import { dataOf } from "../subject.ts";
 import { mayLocateData } from "../unread-parts.ts";
 
 type ViewInFolder = View & { readonly folder: string };
@@ -50,7 +51,7 @@ export function relocatedNeighbourData(
       if (next === undefined || one === next) return [];
       const message = `your service "${old.name}" will use ${next} instead of ${one}`;
       return {
-        object: `data of ${old.name}`,
+        subjects: dataOf(old.name),
         message,
         causes,
         ...(from !== to && { helpForProgram }),
@@ -70,7 +71,7 @@ export function orphanedNeighbourData(
     const stays = after.neighbours.some(({ name, image }) => name === one.name && image);
     if (mount === undefined || stays) return [];
     return {
-      object: `data of ${one.name}`,
+      subjects: dataOf(one.name),
       message:
         `${before.files[0]?.source.name} will be ` +
         `${fate === "hidden" ? "ignored in favor of the generated file" : "overwritten"}, ` +
@@ -116,7 +117,7 @@ export function clashesWithApplication(
       const volume = volumesOf([one]).find((name) => added.includes(name));
       if (!isNew(one.name) && volume === undefined) return [];
       return {
-        object: `data of ${one.name}`,
+        subjects: dataOf(one.name),
         message:
           "your application and the cluster will both have " +
           `${isNew(one.name) ? `a service named "${one.name}"` : `a volume named "${volume}"`}`,
@@ -146,7 +147,7 @@ function findMovedIdleMilvus(before: View, after: View): readonly FoundChange[] 
       );
       if (changed.length === 0) return [];
       return {
-        object: `data of ${old.name}`,
+        subjects: dataOf(old.name),
         message:
           `the Milvus service "${old.name}" will look for its data elsewhere, ` +
           `because of a change to ${listed(changed)}`,

@@ -19,6 +19,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { about, quoteObject } from "../sentences.ts";
+import { partsNamed, topic } from "../subject.ts";
 import { causesOf } from "./causes.ts";
 import { changedEncryption, changedLogin } from "./client-security.ts";
 import { explainLostGroup, movedCollections } from "./groups.ts";
@@ -70,7 +71,7 @@ export function describeReplacement(change: ComponentChange): FoundChange {
   const { details, shownValues } = describeValues(change);
   const subject = quoteObject(namesOf(replaced));
   return {
-    object: namesOf(replaced),
+    subjects: partsNamed(...namesOf(replaced)),
     objects: replaced.map(({ name }) => name),
     component: name,
     message: `${subject} will restart${details && ` with new settings${details}`}`,
@@ -192,7 +193,7 @@ const movedAddress = defineChange({
       : before.addresses
           .filter((address) => !isStillPublished(address, after))
           .map((address) => ({
-            object: address,
+            subjects: topic(address),
             message: `Milvus will no longer be reachable ${describeAddress(address)}`,
             causes: [["publications", ""]],
           })),
@@ -316,10 +317,13 @@ export function findScaledRoles(
     const isStopped = change.after.every(({ count }) => count === 0);
     return ([...roleNames, ...scalableParts].includes(role) ? changedReplicaCounts(change) : [])
       .filter(({ from, to }) => shouldReport({ role, isStopped, from, to }))
-      .map(({ object, from, to }) => ({
-        ...about(object, `will be scaled from ${from} to ${counted(to, "replica")}`),
+      .map(({ names, from, to }) => ({
+        ...about(names, `will be scaled from ${from} to ${counted(to, "replica")}`),
         causes: [["components", change.name, "count"]] as const,
-        at: change.after.find(({ name }) => name === object)?.countAt,
+        at:
+          names.length > 1
+            ? undefined
+            : change.after.find(({ name }) => name === names[0])?.countAt,
       }));
   });
 }

@@ -14,6 +14,7 @@ import { type Comparison, placeNames } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { quoteObject } from "../sentences.ts";
 import { contentsOf, isSameResolved, shownValue, withoutFileValues } from "../stores.ts";
+import { allData, topic } from "../subject.ts";
 import { variablesOf } from "../variables.ts";
 import { findDecidingVariables, unusedDisks } from "./data.ts";
 
@@ -33,7 +34,7 @@ function sharesData({ before, after, kept }: Comparison): boolean {
 
 /** Says what differs between the places, and how to keep the old one. */
 function describeOtherPlace({ before, after }: Comparison, platform: Platform): FoundChange {
-  const found = { object: "all data", causes: [["targets", after.target, ""], []] as const };
+  const found = { subjects: allData, causes: [["targets", after.target, ""], []] as const };
   if (before.target !== after.target)
     return {
       ...found,
@@ -117,7 +118,7 @@ export const sharedData = defineChange({
     const { message, causes, at } = describeOtherPlace(comparison, platform);
     return [
       {
-        object: "all data",
+        subjects: allData,
         message: `${message}, but the location of Milvus's data will stay the same`,
         causes,
         at,
@@ -146,7 +147,7 @@ const changedIdentity = defineChange({
           old.target === now.target && !isSameResolved(before.identity, after.identity),
       )
       .map(({ kind, before, after }) => ({
-        object: contentsOf(before),
+        subjects: topic(contentsOf(before)),
         message: describeNewIdentity(withoutFileValues(before, old), withoutFileValues(after, now)),
         ...(old.cluster !== now.cluster && {
           helpForProgram: `To keep it, add \`cluster-name ${old.cluster}\` to the \`storage ${after.product}\` block.`,
@@ -179,7 +180,7 @@ const changedSelector = defineChange({
     if (isOtherInstallation || changed.length === 0) return [];
     return [
       {
-        object: "all data",
+        subjects: allData,
         message: `the label selectors of ${quoteObject(namesOf(changed))} will change`,
         causes: [[]],
       },
@@ -209,7 +210,7 @@ const prunedNamespace = defineChange({
 
       const causes = [["targets", after.target, "namespace"]] as const;
       return {
-        object: "all data",
+        subjects: allData,
         message: `${quoteObject(name)} will be removed from the manifests`,
         causes,
       };
@@ -257,7 +258,7 @@ const movedFiles = defineChange({
     const message =
       `the generated files will move from ./${before.folder} to ./${after.folder}, ` +
       `leaving ${listed(left)} behind`;
-    return left.length === 0 ? [] : [{ object: "all data", message, causes: [[]] }];
+    return left.length === 0 ? [] : [{ subjects: allData, message, causes: [[]] }];
   },
 });
 

@@ -17,6 +17,7 @@ import { settingOf, type View } from "../../../compiler/read/view.ts";
 import { isReachable } from "../access/table.ts";
 import { isSynced } from "../installers.ts";
 import { defineChange } from "../kind.ts";
+import { topic } from "../subject.ts";
 import { versionOf } from "./versions.ts";
 
 const authorizationKey = "common.security.authorizationEnabled";
@@ -128,7 +129,7 @@ export const droppedProtection = defineChange({
 
     return [
       {
-        object: "protections",
+        subjects: topic("protections"),
         message: `the cluster will lose ${listed(dropped)}`,
         why: describeEffects(dropped),
         ...(dropped.includes(managementPort) && {
@@ -160,7 +161,7 @@ export const unprotectedPort = defineChange({
 
     return [
       {
-        object: `port ${metricsPort}`,
+        subjects: topic(`port ${metricsPort}`),
         message: `port ${metricsPort} will accept management requests without a password`,
         opensAccess: true,
         causes: [["authorization", "management"], ["authorization"], ["milvusVersion"]],

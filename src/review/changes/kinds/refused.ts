@@ -15,6 +15,7 @@ import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { about } from "../sentences.ts";
 import { claimedBytes, isSameResolved } from "../stores.ts";
+import { partsNamed, topic } from "../subject.ts";
 
 const notice = defineNotices({
   "secret-exists": { effect: "none", text: message`whether ${"name"} exists` },
@@ -103,7 +104,7 @@ function changedImmutableFields(
     const what = changesOnlySize ? "the size of its PVCs this way" : listed(keys);
     return [
       {
-        object: name,
+        subjects: partsNamed(name),
         claimFields: changesOnlyClaims && !isStoreReplaced ? claimFields : undefined,
         ...(onlyGrows && { helpForProgram: chooseGrowthHelp(after) }),
         message: about(name, `can't be updated, because Kubernetes doesn't allow changing ${what}`)
@@ -213,7 +214,7 @@ const firstStartSetting = defineChange({
     ] as const;
     return [
       {
-        object: "password of root",
+        subjects: topic("password of root"),
         message:
           "the root password won't change, because Milvus only uses this setting the first time it starts",
         causes,
@@ -251,7 +252,7 @@ function findNewRequirements({ before, after }: Comparison): readonly FoundChang
   return after.required
     .filter((name) => !before.required.includes(name))
     .map((name) => ({
-      object: name,
+      subjects: partsNamed(name),
       message:
         after.place.namespace === undefined
           ? `you'll need to set the variable ${name}`

@@ -5,6 +5,7 @@
  */
 import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import { defineChange } from "../kind.ts";
+import { topic } from "../subject.ts";
 
 const values = "{ cluster: { enabled: false }, minio: { mode: standalone MORE} }";
 
@@ -120,7 +121,7 @@ const changedTool = defineChange({
     ] as const;
     return [
       {
-        object: gitOpsNames[tool],
+        subjects: topic(gitOpsNames[tool]),
         message: `${gitOpsNames[tool]} will no longer find the Helm chart in this folder`,
         causes,
       },

@@ -17,6 +17,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import { findEditedSettings } from "../mounted-settings.ts";
 import type { Platform } from "../platform.ts";
 import { about, quoteObject } from "../sentences.ts";
+import { partsNamed, topic } from "../subject.ts";
 import { findUpdatedObjects } from "./chart-effects.ts";
 import { findRedeclared } from "./compose-volumes.ts";
 import { unusedDisks } from "./data.ts";
@@ -225,7 +226,11 @@ const updatedInPlace = defineChange({
           };
         const namespace = otherNamespaceOf(name, comparison);
         if (namespace === undefined && !isObject(name) && !name.includes(" "))
-          return { object: name, message: `the "${name}" section will change`, causes: [] };
+          return {
+            subjects: partsNamed(name),
+            message: `the "${name}" section will change`,
+            causes: [],
+          };
         const fate =
           namespace === undefined
             ? "will be updated in place"
@@ -253,9 +258,9 @@ const leftInPlace = defineChange({
   find: ({ before, after, isOtherInstallation }, platform) =>
     (isOtherInstallation ? [] : (platform.leftovers?.(before, after) ?? [])).map(
       ({ what, objects, command, help }) => ({
-        object: what,
+        subjects: objects ? partsNamed(...objects) : topic(what),
         objects,
-        message: `${objects ? quoteObject(what) : what} will be left behind in the cluster`,
+        message: `${objects ? quoteObject(objects) : what} will be left behind in the cluster`,
         help: `To clean up, run \`${command}\`.${help === undefined ? "" : ` ${help}`}`,
         causes: [],
       }),
@@ -280,13 +285,13 @@ const droppedSection = defineChange({
   },
   find: ({ before, after, isOtherInstallation }, platform) =>
     (isOtherInstallation ? [] : (platform.droppedSections?.(before, after) ?? [])).map(
-      (object) => ({
-        object,
+      (section) => ({
+        subjects: partsNamed(section),
         message:
-          `removing \`${object}\` from the Milvus resource will also delete the defaults that the ` +
+          `removing \`${section}\` from the Milvus resource will also delete the defaults that the ` +
           "operator saved there",
         help: "Before you apply the file, put the section back as an empty map: `{}`.",
-        helpForProgram: `Before you apply the file, keep the section with \`set ${object} "{}"\`, and build again.`,
+        helpForProgram: `Before you apply the file, keep the section with \`set ${section} "{}"\`, and build again.`,
         causes: [],
       }),
     ),
@@ -328,9 +333,9 @@ const changedProfiles = defineChange({
       if (startsAsBefore) return [];
       const message =
         `${quoteObject(now.name)} will only start with the Compose ` +
-        `${to.length > 1 ? "profiles" : "profile"} ${quoteObject(to.join(", "))}`;
+        `${to.length > 1 ? "profiles" : "profile"} ${quoteObject(to)}`;
       return {
-        object: now.name,
+        subjects: partsNamed(now.name),
         message,
         at: now.node?.fields?.get("profiles")?.keyAt,
         causes: [],

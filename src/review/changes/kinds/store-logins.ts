@@ -11,6 +11,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { isSameResolved } from "../stores.ts";
+import { partsNamed } from "../subject.ts";
 
 export const changedStoreLogin = defineChange({
   code: "changed-store-login",
@@ -30,7 +31,7 @@ export const changedStoreLogin = defineChange({
   },
   find: (comparison, platform) =>
     findStoresWithNewLogin(comparison).map((store) => ({
-      object: store.product,
+      subjects: partsNamed(store.product),
       message: `the credentials for ${store.product} will change`,
       causes: [["dependencies", store.kind, "credentials"]],
       ...(store.kind === "objects" && adviseJointRestart(comparison, platform)),

@@ -10,6 +10,7 @@ import type { Comparison, StoreChange } from "../pair.ts";
 import { findRenames } from "../renames.ts";
 import { quoteObject } from "../sentences.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
+import { topic } from "../subject.ts";
 
 interface StoreSetting {
   readonly product: string;
@@ -93,7 +94,7 @@ function findHarmfulSettings(
           const fate = old === undefined ? "be set" : now === undefined ? "be removed" : "change";
           return [
             {
-              object: contentsOf(store.after),
+              subjects: topic(contentsOf(store.after)),
               message: `the ${product} setting ${name} will ${fate}`,
               why,
               causes: [
@@ -171,7 +172,7 @@ export const replacedStore = defineChange({
             [old, now].every((one) => runsProduct(one, store.product));
           if (isSameProgram) return [];
           return {
-            object: contentsOf(store),
+            subjects: topic(contentsOf(store)),
             message:
               `${quoteObject(now.name)} will run the image "${imageNameOf(now)}" instead of ` +
               `"${imageNameOf(old)}", on the same disks`,

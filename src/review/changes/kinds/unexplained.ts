@@ -5,6 +5,7 @@
 import type { Span } from "../../../base/text/source.ts";
 import { unexplainedCode } from "../diagnostics.ts";
 import { type Change, defineChange } from "../kind.ts";
+import { partsNamed } from "../subject.ts";
 
 /** `find` is empty, because this kind is for the edits that no comparison accounts for: see `unexplainedChange`. */
 export const unexplained = defineChange({
@@ -42,7 +43,7 @@ export function unexplainedChange({ key, at, hint }: UnexplainedEdit): Change {
     why,
     source,
     help: [hint, help].filter(Boolean).join(" "),
-    object: key,
+    subjects: partsNamed(key),
     message: `milvusc can't work out the effect of changing \`${key}\` in ${at.source.name}`,
     at,
     causes: [],

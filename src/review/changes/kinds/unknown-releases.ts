@@ -3,6 +3,7 @@
 import { isAtLeast, isNewerSeries, lineName } from "../../../compiler/catalog/version.ts";
 import { listPrereleases } from "../../../compiler/read/cluster/cluster.ts";
 import { defineChange } from "../kind.ts";
+import { allData } from "../subject.ts";
 import { exampleWithTag, findVersionChange, upgradeSource, versionOf } from "./versions.ts";
 
 const unknownUpgrade = defineChange({
@@ -43,7 +44,7 @@ const changedPrerelease = defineChange({
     if (old === now || from === undefined || to === undefined) return [];
 
     const message = `the Milvus version will change from ${from} to ${to}`;
-    return [{ object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at }];
+    return [{ subjects: allData, message, causes: [["milvusVersion"]], at: after.milvus.at }];
   },
 });
 

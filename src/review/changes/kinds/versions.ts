@@ -25,6 +25,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
 import { contentsOf, isDiskOff, isSameImage } from "../stores.ts";
+import { allData, type ChangeSubject, partsNamed, topic } from "../subject.ts";
 
 export function versionOf({ milvus }: View): string | undefined {
   return /^\d+\.\d+\.\d+/.exec(resolvedOf(milvus) ?? "")?.[0];
@@ -51,7 +52,7 @@ export function findVersionChange(
   if (found === false) return [];
   const message = describeVersionChange(old, now);
   return [
-    { object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at, ...found },
+    { subjects: allData, message, causes: [["milvusVersion"]], at: after.milvus.at, ...found },
   ];
 }
 
@@ -135,7 +136,7 @@ const olderPatch = defineChange({
     findVersionChange(comparison, (old, now) => {
       const isPatch = !isAtLeast(now, old) && lineName(old) === lineName(now);
       if (!isPatch || formatChangeBetween(now, old) !== undefined) return false;
-      return { object: "milvus" };
+      return { subjects: partsNamed("milvus") };
     }),
 });
 
@@ -183,7 +184,7 @@ const unknownVersion = defineChange({
     after: exampleWithTag("latest"),
   },
   find: (comparison) =>
-    becomesPinned(comparison) ? [] : findUnversionedImageChange(comparison, "all data"),
+    becomesPinned(comparison) ? [] : findUnversionedImageChange(comparison, allData),
 });
 
 const pinnedVersion = defineChange({
@@ -202,7 +203,7 @@ const pinnedVersion = defineChange({
     after: exampleWithTag("v2.6.27"),
   },
   find: (comparison) =>
-    becomesPinned(comparison) ? findUnversionedImageChange(comparison, "milvus") : [],
+    becomesPinned(comparison) ? findUnversionedImageChange(comparison, partsNamed("milvus")) : [],
 });
 
 export function exampleWithTag(tag: string): string {
@@ -225,7 +226,7 @@ function becomesPinned({ before, after }: Comparison): boolean {
 /** The change of Milvus' image, if one side does not tell its version. */
 function findUnversionedImageChange(
   { before, after }: Comparison,
-  object: string,
+  subjects: readonly ChangeSubject[],
 ): readonly FoundChange[] {
   if (versionOf(before) !== undefined && versionOf(after) !== undefined) return [];
   const [old, now] = [milvusImage(before), milvusImage(after)];
@@ -233,7 +234,7 @@ function findUnversionedImageChange(
   const message =
     `the Milvus image will change from ${old?.text ?? "the default image"} to ` +
     `${now?.text ?? "the default image"}`;
-  return [{ object, message, causes: [["milvusVersion"]], at: now?.at }];
+  return [{ subjects, message, causes: [["milvusVersion"]], at: now?.at }];
 }
 
 function imageOf(store: Store, { workloads }: View): Value | undefined {
@@ -262,7 +263,7 @@ const unreadableStore = defineChange({
       // Without a disk, `recreated-store` reports the loss.
       if (risk === undefined || isDiskOff(before)) return [];
       return {
-        object: contentsOf(before),
+        subjects: topic(contentsOf(before)),
         message: `the ${after.product} version will change from ${releaseOf(from)} to ${releaseOf(to) || "latest"}`,
         ...risk,
         ...(versionOf(comparison.before) !== versionOf(comparison.after) && {
@@ -296,7 +297,7 @@ const otherMilvusLine = defineChange({
     findVersionChange(comparison, (old, now) => {
       if (lineName(old) === lineName(now) || isAtLeast(old, now) || requiredStepBetween(old, now))
         return false;
-      const change = { object: "milvus" };
+      const change = { subjects: partsNamed("milvus") };
       if (isNewerSeries(now)) return change;
 
       const help =
@@ -339,7 +340,7 @@ const skippedMerge = defineChange({
         `${quoteObject(namesOf(roles))} must be merged into mixcoord before Milvus is upgraded ` +
         `from ${old} to ${now}`;
       return {
-        object: namesOf(roles),
+        subjects: partsNamed(...namesOf(roles)),
         message,
         helpForProgram: chooseUpgradeHelp(comparison, upgradeHelp),
       };

@@ -12,6 +12,7 @@ import { selectsNode } from "../harmless.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
+import { dataOf } from "../subject.ts";
 
 interface Rebinding extends Pick<FoundChange, "message" | "why"> {
   /** The kind and name of the PVC or PersistentVolume that changes, if one does. */
@@ -28,7 +29,7 @@ export function reboundClaims(comparison: Comparison): readonly (FoundChange & R
           disk.kind === "claim"
             ? (describeRebinding(disk, comparison) ?? describeNodeChange(disk, comparison))
             : describeNodeChange(disk, comparison);
-        const found = { object: `data of ${disk.workload}`, store: after.product, causes: [] };
+        const found = { subjects: dataOf(disk.workload), store: after.product, causes: [] };
         return change ? { ...found, at: after.at, ...change } : [];
       }),
   );

@@ -13,6 +13,7 @@ import type { Platform } from "../platform.ts";
 import { buildCommand, type Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
 import { isSameResolved } from "../stores.ts";
+import { isOnlyAbout } from "../subject.ts";
 import { isStep, moveFor } from "./procedure.ts";
 
 export interface Pvc {
@@ -111,8 +112,10 @@ export function pvcProcedure(
       : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
   // A refused change with `needsManualStep`, such as a new root password, needs a manual step that the script lacks.
-  const isSolvedByCopy = ({ rank, object, needsManualStep }: Change) =>
-    rank === "refused" && !needsManualStep && replaced.some(({ workload }) => workload === object);
+  const isSolvedByCopy = (change: Change) =>
+    change.rank === "refused" &&
+    !change.needsManualStep &&
+    replaced.some(({ workload }) => isOnlyAbout(change, workload));
   return {
     changes: changes.map((one) => (isSolvedByCopy(one) ? { ...one, help } : one)),
     procedure,

@@ -38,6 +38,7 @@ import { unknownData } from "../kinds/data.ts";
 import { unprotectedClaims } from "../kinds/deletions.ts";
 import { replacedObjects } from "../kinds/releases.ts";
 import { about, quoteObject } from "../sentences.ts";
+import { allData } from "../subject.ts";
 import { type DeployedKind, isSection, ruleOfField } from "./fields.ts";
 
 const notice = defineNotices({
@@ -121,7 +122,7 @@ function changeOfServer(before: ToolObject, after: ToolObject): readonly Change[
   if (from === to) return [];
   const field = get(bodyOf(after), "spec", isArgo(after) ? "destination" : "kubeConfig");
   const found = {
-    object: "all data",
+    subjects: allData,
     message: `the release will move from Kubernetes cluster "${from}" to "${to}"`,
     why: "Its PVCs will stay in the old cluster, so Milvus will start without their data.",
     help: "Keep the old Kubernetes cluster, or migrate the data first.",
@@ -226,7 +227,7 @@ function newlyEnabledDeletions(before: ToolObject, after: ToolObject): readonly 
   if (!isForced(after) || isForced(before)) return later;
   const at = syncOptionOf(after, /^Force=true$/)?.at;
   const message = `${quoteObject(object)} will have both of the sync options Force=true and Replace=true`;
-  return [changeOf(replacedObjects, { object: "all data", message, at, causes: [] }), ...later];
+  return [changeOf(replacedObjects, { subjects: allData, message, at, causes: [] }), ...later];
 }
 
 function hasOption(object: ToolObject, option: string): boolean {

@@ -26,6 +26,7 @@ import { unprotectedClaims } from "../kinds/deletions.ts";
 import { prunedClaim, reinstalledRelease, replacedObjects } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
+import { dataOf, partsNamed, topic } from "../subject.ts";
 import {
   adviseAnnotation,
   type ChartClaim,
@@ -136,7 +137,7 @@ function reinstallation(
   const { before, now, isOtherInstallation } = release;
   const at = get(bodyOf(now), ...field)?.keyAt;
   const lost = before.stores.flatMap((store) => {
-    const found = { object: contentsOf(store), at, store: store.product, causes: [] };
+    const found = { subjects: topic(contentsOf(store)), at, store: store.product, causes: [] };
     if (store.disks.some(({ kind }) => kind === "none"))
       return changeOf(recreatedStore, {
         ...found,
@@ -157,7 +158,9 @@ function reinstallation(
     });
   });
   if (isOtherInstallation || lost.length > 0) return lost;
-  return [changeOf(reinstalledRelease, { object: "milvus", message, at, causes: [] })];
+  return [
+    changeOf(reinstalledRelease, { subjects: partsNamed("milvus"), message, at, causes: [] }),
+  ];
 }
 
 interface DeletedClaim {
@@ -179,7 +182,7 @@ function deletedClaims(
 }
 
 function findingAbout({ workload, stores }: ChartClaim) {
-  return { object: `data of ${workload}`, store: stores[0]?.product ?? workload, causes: [] };
+  return { subjects: dataOf(workload), store: stores[0]?.product ?? workload, causes: [] };
 }
 
 function lossByUninstall(

@@ -11,7 +11,8 @@ import type { Change } from "../kind.ts";
 import { addedMembers } from "../kinds/members.ts";
 import { changedJob } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
-import { quoteObject } from "../sentences.ts";
+import { quoteSubjects } from "../sentences.ts";
+import { isOnlyAbout, labelOf, objectNamesOf, topic } from "../subject.ts";
 
 const notice = defineNotices({
   "pulsar-restart": {
@@ -30,18 +31,20 @@ export function withoutStepOfTool(change: Change, { after }: Comparison): Change
     const { ifSynced: message = change.message } = change;
     return {
       ...automatic,
-      object: "a patch of the chart",
+      subjects: topic("a patch of the chart"),
       message,
       why: "The patch is part of the pods' definition.",
     };
   }
   // PVCs and the namespace are never pruned.
-  const isKept = change.objects?.some((name) => /^(?:PersistentVolumeClaim|Namespace) /.test(name));
+  const isKept = ["PersistentVolumeClaim", "Namespace"].some(
+    (kind) => objectNamesOf(change, kind).length > 0,
+  );
   if (change.code === "left-in-place" && !isKept)
     return {
       ...automatic,
       message:
-        `${gitOpsNames[tool]} will delete ${change.objects ? quoteObject(change.object) : change.object} ` +
+        `${gitOpsNames[tool]} will delete ${change.objects ? quoteSubjects(change.subjects) : labelOf(change)} ` +
         "if pruning is on",
       why: "It's no longer in the generated files.",
     };
@@ -59,7 +62,8 @@ export function withStateOfEtcd(
   installation: Installation | undefined,
   { after }: Comparison,
 ): Change {
-  if (change.code !== addedMembers.code || change.object !== "etcd" || !after.chart) return change;
+  if (change.code !== addedMembers.code || !isOnlyAbout(change, "etcd") || !after.chart)
+    return change;
 
   const isAlwaysFirst = installation
     ? isRenderedAnew(installation)
@@ -107,7 +111,7 @@ export function findChangedJobs(
 
   return [
     changeOf(changedJob, {
-      object: "Jobs bookie-init and pulsar-init",
+      subjects: topic("Jobs bookie-init and pulsar-init"),
       message: `changing ${edited.join(".")} will modify Pulsar's Jobs "bookie-init" and "pulsar-init"`,
       at: installation.node.at,
       causes: [],

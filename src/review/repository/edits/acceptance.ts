@@ -4,7 +4,7 @@
  */
 
 import { allowsInText } from "../../../compiler/read/allow.ts";
-import { acceptanceOf, allowCodeOf, usedUpHelp } from "../../changes/allow.ts";
+import { acceptanceOf, allowCodeOf, withUsedUpAllow } from "../../changes/allow.ts";
 import { guardOf } from "../../changes/guards.ts";
 import type { Change } from "../../changes/kind.ts";
 import type { Session } from "../session.ts";
@@ -56,5 +56,5 @@ export function withAcceptance(
   const all = [...written, ...(own ? [own] : []), ...inProject];
   const allowed = all.find(({ isUsedUp }) => !isUsedUp)?.reason;
   const isUsedUp = all.length > 0 && allowed === undefined;
-  return { ...change, allowed, ...(isUsedUp && { help: `${change.help} ${usedUpHelp}` }) };
+  return isUsedUp ? withUsedUpAllow(change) : { ...change, allowed };
 }

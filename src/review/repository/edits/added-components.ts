@@ -5,6 +5,7 @@
 
 import { worstFirst, worstRank } from "../../changes/compare.ts";
 import type { Change } from "../../changes/kind.ts";
+import { haveSameSubjects } from "../../changes/subject.ts";
 import type { Session } from "../session.ts";
 import type { EditedDeployment } from "./deployments.ts";
 
@@ -33,8 +34,10 @@ export async function withAddedComponents(
   const confirmed = rendered.map(
     (change) =>
       difference.changes.find(
-        ({ code, object, rank }) =>
-          code === change.code && object === change.object && rank === change.rank,
+        (other) =>
+          other.code === change.code &&
+          haveSameSubjects(other, change) &&
+          other.rank === change.rank,
       ) ?? { ...change, at: first.at },
   );
   const changes = worstFirst([...new Set(confirmed)]);

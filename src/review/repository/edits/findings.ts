@@ -12,6 +12,7 @@ import type { Difference } from "../../changes/difference.ts";
 import { type Change, ranks } from "../../changes/kind.ts";
 import { unexplainedChange } from "../../changes/kinds/unexplained.ts";
 import { warningsBesidesUnread } from "../../changes/render.ts";
+import { labelOf, objectNamesOf } from "../../changes/subject.ts";
 import { definesSecret } from "../inputs/objects.ts";
 import type { Session } from "../session.ts";
 import { withAcceptance } from "./acceptance.ts";
@@ -83,14 +84,14 @@ function checkRestarts(
   };
 }
 
-function isProvidedSecret({ code, object }: Change, { sides }: EditedDeployment): boolean {
-  if (code !== "missing-secret") return false;
-  const name = object.replace(/^Secret /, "");
+function isProvidedSecret(change: Change, { sides }: EditedDeployment): boolean {
+  const [name] = objectNamesOf(change, "Secret");
+  if (change.code !== "missing-secret" || name === undefined) return false;
   return sides[1].subjects.some((subject) => definesSecret(subject, name));
 }
 
-function identityOf({ code, object, message, at }: Change): string {
-  return [code, object, message, code === unexplainedCode && at?.start].join(" ");
+function identityOf({ code, subjects, message, at }: Change): string {
+  return [code, labelOf({ subjects }), message, code === unexplainedCode && at?.start].join(" ");
 }
 
 /** Returns the edits that may move data, and whose effect no render has shown. */

@@ -19,6 +19,7 @@ import {
 } from "../../changes/files/snapshot.ts";
 import { movedNeighbour } from "../../changes/kinds/neighbours.ts";
 import { isSameResolved } from "../../changes/stores.ts";
+import { labelOf } from "../../changes/subject.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";
 import { type Compared, compare } from "./compare.ts";
@@ -83,7 +84,7 @@ async function compareIfTakenOver(
     // The application goes on running from the old file, and so does a store that was imported with `--external`.
     const staying = await listStayingStores(difference);
     const changes = difference.changes.filter(
-      ({ code, object, store = object }) =>
+      ({ code, subjects, store = labelOf({ subjects }) }) =>
         code !== movedNeighbour.code && !staying.includes(store),
     );
     const warnings = [

@@ -5,6 +5,7 @@ import type { Paths } from "../../../base/host/host.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import type { Change } from "../../changes/kind.ts";
+import { haveSameSubjects } from "../../changes/subject.ts";
 import { summarize } from "../../changes/summary.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";
@@ -106,5 +107,5 @@ export function withoutRepeatedChanges(differences: readonly Difference[]): read
 }
 
 export function isSameChange(one: Change, other: Change): boolean {
-  return one.code === other.code && one.object === other.object && one.message === other.message;
+  return one.code === other.code && haveSameSubjects(one, other) && one.message === other.message;
 }

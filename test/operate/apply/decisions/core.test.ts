@@ -7,9 +7,15 @@ import { reachesRank } from "../../../../src/operate/apply/plan.ts";
 import { refuseChanges } from "../../../../src/operate/apply/refusals.ts";
 import { Failure } from "../../../../src/operate/cluster/tools.ts";
 import { changeKinds } from "../../../../src/review/changes/compare.ts";
+import { partsNamed } from "../../../../src/review/changes/subject.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
 
-const toChange = (kind) => ({ ...kind, object: "milvus", message: "changed", causes: [] });
+const toChange = (kind) => ({
+  ...kind,
+  subjects: partsNamed("milvus"),
+  message: "changed",
+  causes: [],
+});
 const refusedCodes = (change) =>
   refuseChanges({ changes: [change] }, undefined).map(({ code }) => code);
 

@@ -14,6 +14,7 @@ import { planPatches } from "../../../../src/operate/apply/helm/patches.ts";
 import { readRelease } from "../../../../src/operate/cluster/helm/release.ts";
 import { titleOf } from "../../../../src/operate/cluster/kubernetes/objects.ts";
 import { Tools } from "../../../../src/operate/cluster/tools.ts";
+import { partsNamed } from "../../../../src/review/changes/subject.ts";
 import { graceFields } from "../../../../targets/helm/header.ts";
 
 const place = { name: "apps", instance: "shop" };
@@ -115,8 +116,8 @@ describe("a patch", () => {
 
   test("is an outage for the only coordinator, and a rolling restart for nodes", () => {
     expect(planPatches([patch], rendered, rendered).changes).toMatchObject([
-      { object: "Deployment mixcoord", rank: "outage" },
-      { object: "Deployment querynode", rank: "restart", replacesContainers: true },
+      { subjects: partsNamed("Deployment mixcoord"), rank: "outage" },
+      { subjects: partsNamed("Deployment querynode"), rank: "restart", replacesContainers: true },
     ]);
   });
 
@@ -170,5 +171,5 @@ test("a store with new credentials is not also listed as a rolling restart", () 
   const find = (ranked) => findOtherRestarts(store("1"), store("2"), ranked);
 
   expect(find([])).toMatchObject([{ code: "rolling-restart" }]);
-  expect(find([{ code: "changed-store-login", object: "minio" }])).toEqual([]);
+  expect(find([{ code: "changed-store-login", subjects: partsNamed("minio") }])).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { weighRoom } from "../../../../src/operate/apply/flow/room.ts";
 import { describeDryRun, refuseRank } from "../../../../src/operate/apply/flow/verdict.ts";
 import { loadTarget } from "../../../../src/operate/scripts/upgrade/plan.ts";
 import { handoverGap } from "../../../../src/review/changes/searches.ts";
+import { partsNamed } from "../../../../src/review/changes/subject.ts";
 import { targetEntries } from "../../../../src/review/targets.ts";
 import { compileText } from "../../../support/compile.ts";
 import { program, World } from "../world.ts";
@@ -20,7 +21,12 @@ const holding = (gibibytes) => ({
   room: [...Array(4).fill(node(gibibytes)), node(30, "streamingnode")],
 });
 
-const removal = { code: "moved-segments", rank: "outage", object: "querynode", message: "x3" };
+const removal = {
+  code: "moved-segments",
+  rank: "outage",
+  subjects: partsNamed("querynode"),
+  message: "x3",
+};
 const handover = { code: "rolling-restart", rank: "restart", gaps: [handoverGap] };
 const collections = { loaded: ["c"], loading: [], incomplete: [], isComplete: true };
 const nothingLoaded = { collections: { ...collections, loaded: [] } };

@@ -5,6 +5,7 @@ import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
 import { grownClaim } from "../../../../review/changes/kinds/claims.ts";
+import { isOnlyAbout } from "../../../../review/changes/subject.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { findSame, type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
 import { type Installed, objectChange } from "../../installer.ts";
@@ -161,11 +162,11 @@ function listGrowths(request: DiskRequest): readonly Growth[] {
 
 /** Returns whether the real PVCs answer an objection that comes from comparing files. */
 function isSettled(
-  { object, claimFields }: Change,
+  { subjects, claimFields }: Change,
   view: View,
   requests: readonly DiskRequest[],
 ): boolean {
-  const mounts = view.workloads.find(({ name }) => name === object)?.mounts ?? [];
+  const mounts = view.workloads.find(({ name }) => isOnlyAbout({ subjects }, name))?.mounts ?? [];
   const own = mounts.flatMap(({ source }) => findRequest(requests, source.text) ?? []);
   if (claimFields === undefined || own.length === 0) return false;
 

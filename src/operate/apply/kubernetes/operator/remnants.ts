@@ -5,6 +5,7 @@ import { defineNotices, message, type Notice } from "../../../../base/diagnostic
 import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
+import { labelOf } from "../../../../review/changes/subject.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
 import { type FieldChange, objectEffect } from "../../fields.ts";
@@ -80,10 +81,10 @@ export async function planRemnants(
     kept: prunes ? [] : ingresses.map((ingress) => `${titleOf(ingress)}: you passed --no-prune`),
     unchecked: forbidden.map((resource) => notice("operator-remnants", { resource })),
     steps: [...deletions, ...patches].map((step) => ({ ...step, afterOperator })),
-    isSettled: ({ code, object }) =>
-      code === "left-in-place" &&
+    isSettled: (change) =>
+      change.code === "left-in-place" &&
       forbidden.length === 0 &&
-      remnants.some(({ what }) => what === object),
+      remnants.some(({ what }) => what === labelOf(change)),
   };
 }
 

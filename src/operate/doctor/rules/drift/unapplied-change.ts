@@ -1,3 +1,4 @@
+import { titlesOf } from "../../../../review/changes/subject.ts";
 import { changesOf } from "../../changes.ts";
 import { apply, applyProgram } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
@@ -27,7 +28,7 @@ export const unappliedChange = defineSystemRule({
     const all = changes.filter(({ rank }) => Object.hasOwn(effects, rank));
     const [first] = all;
     if (first === undefined || changes.some(({ rank }) => rank === "data")) return;
-    const named = all.flatMap(({ object }) => object.split(", "));
+    const named = all.flatMap(titlesOf);
     const services = system.file?.workloads.filter(
       ({ name, component }) => named.includes(name) || named.includes(component),
     );
