@@ -284,6 +284,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/survival/topology.ts",
       "src/review/changes",
       "src/review/readers",
+      "src/review/repository",
       "src/review/targets.ts",
       "targets",
     ],

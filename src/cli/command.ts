@@ -3,6 +3,7 @@
 import { environments } from "../../grammar/vocabulary.ts";
 import type { Verdict } from "../base/diagnostics/verdict.ts";
 import { type Host, UsageError } from "../base/host/host.ts";
+import type { Workspace } from "../operate/cluster/deployment.ts";
 
 export { UsageError };
 
@@ -85,6 +86,11 @@ interface Retyped {
   readonly omitted?: readonly string[];
   readonly operands?: readonly string[];
   readonly options?: Readonly<Record<string, string>>;
+}
+
+/** Returns the host with the folder of `--root`. */
+export function workspaceOf(call: Call): Workspace {
+  return { host: call.host, root: call.value("root") };
 }
 
 /** Whether pre-commit runs this command. */

@@ -1,4 +1,4 @@
-/** Makes the one cluster that `apply` works on out of a build, and opens the installer of its target. */
+/** Makes the one cluster that `apply` works on out of a build. */
 
 import { listed } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
@@ -6,10 +6,13 @@ import { toolVersion } from "../../base/version.ts";
 import { produce } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import { readEnvFiles } from "../../compiler/project/env-files.ts";
-import type { Installer } from "../../operate/apply/installer.ts";
 import type { Built } from "../../operate/cluster/built.ts";
+import {
+  type Deployment,
+  readDeployment,
+  withComposeVariables,
+} from "../../operate/cluster/deployment.ts";
 import type { Files } from "../../operate/cluster/observations/observations.ts";
-import type { Environment } from "../../operate/cluster/tools.ts";
 import { generated, type YamlFolder } from "../../review/changes/files/snapshot.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { realFolder } from "../../review/guard/destinations.ts";
@@ -18,12 +21,10 @@ import type { PlannedBuild } from "../../review/guard/plan.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
-import { type Call, UsageError } from "../command.ts";
-import { type Deployment, readDeployment, withComposeVariables } from "../doctor/deployment.ts";
-import { rejectEngine } from "./options.ts";
+import { type Call, UsageError, workspaceOf } from "../command.ts";
 import { requireView } from "./view.ts";
 
-interface Subject {
+export interface Subject {
   readonly built: Built;
   /** The texts whose secrets must not be printed. */
   readonly sources: readonly SourceFile[];
@@ -125,7 +126,9 @@ async function readOutput(
   const { resolved, target, main } = output;
 
   const compose =
-    target === "compose" ? await readDeployment(call, mainFile, envFiles, includedBy) : undefined;
+    target === "compose"
+      ? await readDeployment(workspaceOf(call), mainFile, envFiles, includedBy)
+      : undefined;
   const folder = withEnvFile(readFolder(host, dirname(main), call.value("root")), compose?.files);
   const present = withComposeVariables(folder, host);
   const entry = targetEntries.find(({ name }) => name === target) as TargetEntry;
@@ -145,60 +148,4 @@ function withEnvFile(folder: YamlFolder, files: Files | undefined): YamlFolder {
 
   const withEnv: Load = (path, from) => (path === ".env" ? envFile : load(path, from));
   return { ...folder, given: { ...folder.given, load: withEnv } };
-}
-
-/** Returns the installer, and the subject with the values of a lost `.env` that the containers still have. */
-export async function openInstaller(
-  call: Call,
-  output: NewFiles,
-  subject: Subject,
-  environment: Environment,
-): Promise<Subject & { readonly installer: Installer }> {
-  const { host } = call;
-  const { built, files } = subject;
-  if (files === undefined)
-    return { ...subject, installer: await openOnKubernetes(call, built, environment) };
-
-  const { Compose } = await import("../../operate/apply/compose/installer.ts");
-  const { openProject } = await import("../../operate/cluster/docker/project.ts");
-  const { recoverVariables } = await import("../../operate/apply/secrets/recovery.ts");
-  const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
-  const request = { files, engine: call.value("engine"), paths };
-  const project = await openProject(built, environment, request);
-  const recovered = await recoverVariables(project);
-  if (Object.keys(recovered).length === 0)
-    return { ...subject, installer: new Compose(project, host) };
-
-  // The plan is made as if the shell had the values. Its first step stores them.
-  const variable = (name: string): string | undefined =>
-    Object.hasOwn(recovered, name) ? recovered[name] : host.variable(name);
-  const whole = await subjectOf({ ...call, host: { ...host, variable } }, output);
-  const completed = { ...project, built: whole.built, files: whole.files ?? files, recovered };
-  return { ...whole, installer: new Compose(completed, host) };
-}
-
-async function openOnKubernetes(
-  call: Call,
-  built: Built,
-  environment: Environment,
-): Promise<Installer> {
-  const { host } = call;
-  rejectEngine(call);
-
-  switch (built.view.target) {
-    case "helm":
-      return (await import("../../operate/apply/helm/installer.ts")).openHelm(built, environment);
-    case "operator":
-      return (await import("../../operate/apply/kubernetes/operator.ts")).openOperator(
-        built,
-        environment,
-        host,
-      );
-    default:
-      return (await import("../../operate/apply/kubernetes/manifests.ts")).openManifests(
-        built,
-        environment,
-        host,
-      );
-  }
 }

@@ -1,9 +1,10 @@
 /** Opens the cluster that `status` and `logs` read. They select it as `apply` does, but need no plan. */
+
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { isKubernetes } from "../../compiler/model/queries.ts";
 import { contextOf, namespaceOf } from "../../compiler/model/target-settings.ts";
-import type { Compose } from "../../operate/apply/compose/installer.ts";
 import type { Inspected } from "../../operate/apply/status/status.ts";
+import type { Project } from "../../operate/cluster/docker/project.ts";
 import { listNamespace } from "../../operate/cluster/kubernetes/listing.ts";
 import { readKubeContext } from "../../operate/cluster/kubernetes/login.ts";
 import { type Environment, Failure, Interruption } from "../../operate/cluster/tools.ts";
@@ -104,9 +105,20 @@ async function openProject(
   environment: Environment,
   output: Output,
 ): Promise<Inspected | undefined> {
-  const { planCompiled } = await import("../build/folders.ts");
-  const { openCluster } = await import("./open.ts");
+  const [{ planCompiled }, { openPlanned, withVariables }, { inspectProject }] = await Promise.all([
+    import("../build/folders.ts"),
+    import("./open.ts"),
+    import("../../operate/apply/status/project.ts"),
+  ]);
   const planned = await planCompiled(call, compiled, false);
-  const cluster = planned && (await openCluster(call, planned, environment, output));
-  return cluster && (cluster.installer as Compose).inspect();
+  if (planned === undefined) return undefined;
+
+  const open = async (variables: Record<string, string>): Promise<Project | undefined> => {
+    const opened = await openPlanned(withVariables(call, variables), planned, environment, output);
+    return opened?.cluster.kind === "project" ? opened.cluster : undefined;
+  };
+  const project = await open({});
+  // For Compose, this variable is the same as `-p`.
+  const openAs = (name: string) => open({ COMPOSE_PROJECT_NAME: name });
+  return project && (await inspectProject(project, call.host, openAs));
 }

@@ -1,27 +1,16 @@
 /** Turns the command line of `apply` and `destroy` into what the operating part takes. */
 import { renderNotice } from "../../base/diagnostics/notice.ts";
-import type { Machine } from "../../base/host/machine.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import type {
-  Builder,
-  Doctor,
-  ProcedureOption,
-  Request,
-} from "../../operate/apply/flow/request.ts";
-import type { Installer } from "../../operate/apply/installer.ts";
+import type { Builder, ProcedureOption, Request } from "../../operate/apply/flow/request.ts";
 import { renderBriefly } from "../../operate/apply/wording/warnings.ts";
-import { analyse } from "../../operate/doctor/analyse.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
 import { writeFolders } from "../build/folders.ts";
 import { printLines } from "../build/report.ts";
-import { type Call, retyped, UsageError } from "../command.ts";
+import { type Call, UsageError } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
 import { limitsOf } from "../diff/fail-on.ts";
 import { tokenOf } from "../doctor/client.ts";
-import { observe } from "../doctor/observe.ts";
 import { procedureOptions, repeatOptions, repeatSelection } from "./options.ts";
-
-const thoroughSeconds = 180;
 
 export function readRequest(call: Call): Request {
   return {
@@ -69,34 +58,6 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
         host,
         warnings.map((warning) => `warning: ${renderNotice(warning)}`),
       );
-    },
-  };
-}
-
-export function createDoctor(call: Call, machine: Machine, installer: Installer): Doctor {
-  const quiet = { onSubject: () => undefined, onProgress: () => undefined, isLoggedIn: true };
-  const options = installer.doctorOptions;
-  // The paths choose the cluster. With a new password, the login of --token-env is the former one.
-  const omitted = ["cluster", ...(call.has("set-root-password") ? ["token-env"] : [])];
-  const callWith = (operands: readonly string[]): Call =>
-    retyped(call, { operands, options, omitted });
-
-  const reach = { asksAll: true, isPatient: true };
-
-  return {
-    diagnose: async (paths, logs, seconds) =>
-      await analyse(await observe(callWith(paths), machine, { ...quiet, logs, seconds, reach })),
-
-    async diagnoseProgram(scope) {
-      // Asking every collection takes longer than the usual sample.
-      const thorough = scope?.asksAll && { reach, seconds: thoroughSeconds };
-      const listener = { ...quiet, logs: "needed", ...thorough } as const;
-      try {
-        return await analyse(await observe(retyped(call, { options }), machine, listener));
-      } catch (error) {
-        if (error instanceof UsageError) return undefined;
-        throw error;
-      }
     },
   };
 }

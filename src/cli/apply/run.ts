@@ -1,11 +1,15 @@
 /** Hands the cluster of `apply`, `stop` or `destroy` to src/operate/apply/flow/, and reports how the run ended. */
+
 import type { Verdict } from "../../base/diagnostics/verdict.ts";
 import type { Machine } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { applyCluster } from "../../operate/apply/flow/apply.ts";
 import { readEarlierCluster } from "../../operate/apply/flow/changed-meaning.ts";
 import { stopCluster } from "../../operate/apply/flow/destroy.ts";
+import { createDoctor } from "../../operate/apply/flow/doctor.ts";
+import type { Request } from "../../operate/apply/flow/request.ts";
 import type { Session } from "../../operate/apply/flow/session.ts";
+import { openInstaller } from "../../operate/apply/installers.ts";
 import {
   type Outcome,
   type Report,
@@ -14,13 +18,13 @@ import {
 } from "../../operate/apply/report.ts";
 import { Failure, Interruption } from "../../operate/cluster/tools.ts";
 import { planFolders } from "../build/folders.ts";
-import { type Call, exitCodeOf, retyped } from "../command.ts";
+import { type Call, exitCodeOf, retyped, workspaceOf } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
 import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
-import { openCluster } from "./open.ts";
+import { type OpenCluster, openPlanned, withRecoveredVariables } from "./open.ts";
 import { Output } from "./output.ts";
-import { chooseProcedure, createBuilder, createDoctor, readRequest } from "./request.ts";
+import { chooseProcedure, createBuilder, readRequest } from "./request.ts";
 
 const verdicts: Readonly<Record<Exclude<Outcome, "interrupted">, Verdict["outcome"]>> = {
   planned: "passed",
@@ -65,22 +69,15 @@ async function runSession(
     const checksPins = work === applyCluster && !call.has("rollback");
     const environment = readEnvironment(call, computer, output);
     const planned = await planFolders(call, checksPins);
-    const cluster = planned && (await openCluster(call, planned, environment, output));
-    if (cluster === undefined) report.failure = "the cluster file couldn't be built";
+    const opened = planned && (await openPlanned(call, planned, environment, output));
+    if (opened === undefined) report.failure = "the cluster file couldn't be built";
     else {
-      report.subject = cluster.installer.subject;
-      report.folder = cluster.installer.folder ?? cluster.built.folder;
-      output.print(`Inspecting ${cluster.installer.subject}\n\n`);
+      const session = await createSession(call, readRequest(typed), opened, output, report);
+      const { installer, built } = session;
+      report.subject = installer.subject;
+      report.folder = installer.folder ?? built.folder;
+      output.print(`Inspecting ${installer.subject}\n\n`);
 
-      const session = {
-        ...cluster,
-        request: readRequest(typed),
-        host: call.host,
-        builder: createBuilder(call, cluster.planned.plan),
-        doctor: createDoctor(call, computer.machine, cluster.installer),
-        output,
-        report,
-      };
       if (call.has("fix") && (await pinInstalledCluster(call, session)))
         return await runSession(retyped(typed, { omitted: ["fix"] }), computer, work);
       report.outcome = await work(session);
@@ -100,6 +97,26 @@ async function runSession(
   if (format !== "pretty") call.host.writeOutput(render(report, (text) => output.hide(text)));
   if (report.outcome === "interrupted") return interruptedCode;
   return exitCodeOf({ outcome: verdicts[report.outcome] });
+}
+
+async function createSession(
+  call: Call,
+  request: Request,
+  opened: OpenCluster,
+  output: Output,
+  report: Report,
+): Promise<Session> {
+  const whole = await withRecoveredVariables(call, opened, output);
+  return {
+    ...whole,
+    request,
+    host: call.host,
+    installer: await openInstaller(whole.cluster, whole.built, call.host),
+    builder: createBuilder(call, whole.planned.plan),
+    doctor: createDoctor({ ...whole, workspace: workspaceOf(call) }, request),
+    output,
+    report,
+  };
 }
 
 /** Returns whether `--fix` has edited the cluster file to keep the installed cluster as it is. */

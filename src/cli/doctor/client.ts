@@ -2,16 +2,12 @@
 
 import { listed } from "../../base/text/lists.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { findRootPassword } from "../../operate/apply/passwords.ts";
 import type { Observations, Write } from "../../operate/cluster/observations/observations.ts";
-import type { RootPassword } from "../../operate/cluster/root-password.ts";
 import { identityOf } from "../../operate/cluster/system.ts";
 import { analyse, obstacleToWrite } from "../../operate/doctor/analyse.ts";
 import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
 import { tryWrite } from "../../operate/doctor/collect/inside/try-write.ts";
-import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
-import type { Deployment } from "./deployment.ts";
 
 /** No message repeats the value of the flag: somebody may have put the token itself there. */
 export function tokenOf(call: Call): string | undefined {
@@ -56,15 +52,4 @@ function requireOneMilvus(seen: Observations, view: View | undefined): void {
       `--write tests one deployment at a time, but "${seen.place}" has several Milvus deployments`,
       "Run `milvusc doctor` without `--write`.",
     );
-}
-
-/** Returns the root password in the file that `passwords` names. `--save` never sees that file. */
-export function readFilePassword(
-  { host }: Call,
-  { view, files }: Deployment,
-): RootPassword | undefined {
-  if (view?.passwords === undefined) return undefined;
-
-  const text = contentOf(host, host.paths.resolve(files.folder, view.passwords));
-  return text === undefined ? undefined : findRootPassword({ name: view.passwords, text });
 }

@@ -6,24 +6,18 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { build } from "../../index.ts";
 import type { Files } from "../../operate/cluster/observations/observations.ts";
-import { type Goal, goalOf } from "../../operate/cluster/observations/placement.ts";
+import { goalOf } from "../../operate/cluster/observations/placement.ts";
+import type { ProgramFacts } from "../../operate/doctor/observe.ts";
 import { destinationsOf, fromHere, isSameFolder } from "../../review/guard/destinations.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { choosePrograms, defaultPrograms, readClusters } from "../selection.ts";
 
-interface Program {
-  /** With these, `milvusc apply` builds and installs the files. Undefined if the files are not on the disk. */
-  readonly applyArguments: string[] | undefined;
-  readonly goal: Goal | undefined;
-  readonly environment: string;
-}
-
 /**
  * Returns what only the program of these files says. Returns undefined for hand-written files, and if the program is
  * missing or no longer has the cluster: only the plain commands work there.
  */
-export async function readProgram(call: Call, files: Files): Promise<Program | undefined> {
+export async function readProgram(call: Call, files: Files): Promise<ProgramFacts | undefined> {
   const { host } = call;
   const stamp = files.main[0] && readStamp(files.main[0].text);
   if (stamp === undefined) return undefined;

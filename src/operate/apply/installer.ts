@@ -19,8 +19,6 @@ export interface Installer {
   readonly subject: string;
   /** Where the steps run, if not in the output folder. */
   readonly folder?: string;
-  /** The options with which `milvusc doctor` looks at this cluster. */
-  readonly doctorOptions: Readonly<Record<string, string>>;
   readonly lock: Lock;
   readonly records: Records;
   readonly secrets: SecretStore;

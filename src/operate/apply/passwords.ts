@@ -1,5 +1,6 @@
 /** The file of passwords, which Helm and the operator get on top of the emitted main file. */
 
+import type { Host } from "../../base/host/host.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
@@ -13,7 +14,9 @@ import {
   passwordProblems,
 } from "../../compiler/read/passwords.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
 import type { Built } from "../cluster/built.ts";
+import type { Deployment } from "../cluster/deployment.ts";
 import type { RootPassword } from "../cluster/root-password.ts";
 import { listChangedValues } from "./fields.ts";
 import type { Refusal } from "./installer.ts";
@@ -82,4 +85,16 @@ export function findRootPassword(file: SourceFile): RootPassword | undefined {
   const value = String(entry?.after ?? "");
   const isUsable = value !== "" && !isPlaceholder(value) && !value.startsWith("ENC[");
   return isUsable ? { source: `the file ${file.name}`, value } : undefined;
+}
+
+/** Returns the root password in the file that `passwords` names. `--save` never sees that file. */
+export function readFilePassword(
+  host: Host,
+  deployment: Deployment | undefined,
+): RootPassword | undefined {
+  const { view, files } = deployment ?? {};
+  if (files === undefined || view?.passwords === undefined) return undefined;
+
+  const text = contentOf(host, host.paths.resolve(files.folder, view.passwords));
+  return text === undefined ? undefined : findRootPassword({ name: view.passwords, text });
 }

@@ -53,13 +53,15 @@ export interface Session {
   note(what: Subject, ended: Ended): void;
 }
 
+export type OpenSession = (program: string, options: readonly string[]) => Session;
+
 /** Returns a function that opens a session for a program with its options. All sessions share the deadline. */
 export function createSessions(
   machine: Machine,
   onProgress: (done: number, all: number) => void,
   allSeconds: number = limits.allSeconds,
   { asksAll, isPatient }: Reach = { asksAll: false, isPatient: false },
-): (program: string, options: readonly string[]) => Session {
+): OpenSession {
   const stretch = Math.max(1, allSeconds / limits.allSeconds);
   let deadline = machine.now() + allSeconds;
   const waiting: (() => void)[] = [];

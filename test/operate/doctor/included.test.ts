@@ -2,8 +2,9 @@
 import { expect, test } from "vitest";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { doctor } from "../../../src/cli/commands/doctor.ts";
-import { findDeployments, withOwner } from "../../../src/cli/doctor/deployment.ts";
+import { findDeployments } from "../../../src/cli/doctor/deployment.ts";
 import { currentText } from "../../../src/compiler/read/value.ts";
+import { withOwner } from "../../../src/operate/cluster/deployment.ts";
 import { absolutePath } from "../../../src/operate/cluster/docker/running-view.ts";
 import { givenOf, readFileView } from "../../../src/operate/cluster/files.ts";
 import { changesOf } from "../../../src/operate/doctor/changes.ts";
@@ -30,7 +31,7 @@ async function observe(more, variables = {}) {
   expect((await milvuscOn(host, ["build"])).exit).toBe(0);
 
   const call = parseArguments(doctor, [], host);
-  const deployment = await withOwner(call, (await findDeployments(call, []))[0]);
+  const deployment = await withOwner({ host }, (await findDeployments(call, []))[0]);
   const { files } = redact({ files: deployment.files }, deployment.view, []);
   return { files, view: (await readFileView(files, givenOf(files, undefined))).value };
 }

@@ -96,7 +96,7 @@ async function endApply(text: string, isUnchanged: boolean) {
     report: {},
     built: { files: [], folder: "deploy", resolved },
     planned: { request: { sources: { listClusterFiles: () => [] } } },
-    installer: { doctorOptions: {} },
+    installer: {},
     output: new Output(host, []),
     doctor: { diagnose: () => diagnosis },
     environment: {

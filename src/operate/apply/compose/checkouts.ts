@@ -1,25 +1,24 @@
-/** Tells another checkout of this cluster from another cluster with the same project name. */
+/** Refuses to change another cluster's project or data, and says when a project comes from another checkout. */
 
 import { checkFileName } from "../../../../targets/compose/names.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
-import { hostPath } from "../../cluster/docker/containers.ts";
-import { labelOf } from "../../cluster/docker/objects.ts";
-import { isFromCheckout, listComposeFiles } from "../../cluster/docker/origin.ts";
+import { hostPath, isMilvus } from "../../cluster/docker/containers.ts";
+import { isFromHere, locateProject } from "../../cluster/docker/locate.ts";
+import { isOneOff } from "../../cluster/docker/objects.ts";
 import {
+  describeFiles,
   type EngineContainer,
   type Inventory,
   isActive,
   nameServices,
   type Project,
 } from "../../cluster/docker/project.ts";
-import { hasLostFiles, isMilvus } from "../../cluster/docker/survey.ts";
 import type { Refusal } from "../installer.ts";
 import { listOwnSources, resolveFolder } from "../record/docker.ts";
-import { refuseOtherName } from "../record/renames.ts";
+import { refuseForeignProject, refuseOtherName } from "../record/renames.ts";
 import { isStore } from "./leftovers.ts";
 import { boundFolderOf } from "./volumes.ts";
 
@@ -36,67 +35,21 @@ const notice = defineNotices({
   },
 });
 
-function isFromHere(container: EngineContainer, project: Project): boolean {
-  const { built, engine, paths, main } = project;
-  const { machine } = engine.tools.environment;
-  const own = [main.path, built.view.includer ?? main.path].map((path) =>
-    machine.realPath(paths.resolve(path)),
-  );
-  return listComposeFiles(container.raw, paths).some((file) =>
-    own.includes(machine.realPath(file)),
-  );
-}
-
-/** Whether milvusc has written the container's Compose file, or the one that it includes, for a cluster of our name. */
-function isFromThisCluster(container: EngineContainer, project: Project): boolean {
-  const { built, paths, main } = project;
-  const isOurs = (text: string): boolean =>
-    readStamp(text)?.cluster === built.resolved.deployment.name;
-  return isFromCheckout(
-    container.raw,
-    paths.resolve(main.path),
-    paths,
-    (path) => built.read(path)?.text,
-    isOurs,
-  );
-}
-
 /** Returns a refusal if the project is somebody else's, or if these files run under another project name. */
 export function refuseOtherProject(
   project: Project,
   { containers, outsiders }: Inventory,
 ): readonly Refusal[] {
-  const { name, emitted, engine } = project;
-  const affected = containers.filter(
-    ({ raw, service }) => isMilvus(raw) || emitted.includes(service),
-  );
+  const all = [...containers, ...outsiders]
+    .map(({ raw }) => raw)
+    .filter((container) => !isOneOff(container));
+  const location = locateProject(all, ...describeFiles(project));
+  if (location.kind === "other-name") return [refuseOtherName(project, location.name)];
+  return location.kind === "foreign" ? [refuseForeignProject(project.name, location.origin)] : [];
+}
 
-  const renamed = outsiders.find(
-    (other) => other.project !== name && isMilvus(other.raw) && isFromHere(other, project),
-  );
-  if (affected.length === 0 && renamed?.project !== undefined)
-    return [refuseOtherName(project, renamed.project)];
-
-  // Compose knows containers only by their project, so it would replace those of a namesake.
-  const foreign = affected.find(({ raw }) => !hasLostFiles(raw, engine.tools.environment.machine));
-  const isOurs = affected.some(
-    (container) => isFromHere(container, project) || isFromThisCluster(container, project),
-  );
-  if (foreign === undefined || isOurs) return [];
-  return [
-    {
-      code: "foreign-project",
-      reason:
-        `a Compose project named "${name}" already exists, and was started from ` +
-        `${labelOf(foreign.raw, "project.config_files")}`,
-      remedy: [
-        "If that's a different cluster, rename this one: set `project NEW-NAME` in the " +
-          "cluster file's `target compose` block.",
-        "If it's the same cluster, run `milvusc apply` in that checkout. If you used `milvusc import`, " +
-          "follow the steps that it printed.",
-      ],
-    },
-  ];
+function isStartedFrom(project: Project, { raw }: EngineContainer): boolean {
+  return isFromHere(raw, ...describeFiles(project));
 }
 
 /** Returns a refusal if an unfinished rename is filling our volumes. Its lock is that of the old project. */
@@ -148,7 +101,7 @@ export function refuseDataInUse(
       ? isActive(other) && listWritten(other).includes(source)
       : listWritten(other).some((path) => isWithin(source, path) || isWithin(path, source));
   const others = outsiders
-    .filter((other) => other.project !== project.name && !isFromHere(other, project))
+    .filter((other) => other.project !== project.name && !isStartedFrom(project, other))
     .filter((other) => (isStore(other) || isMilvus(other.raw)) && other.startedAt !== undefined)
     .filter((other) => !isRetired(other));
 
@@ -181,7 +134,7 @@ export function describeTakeOver(
   containers: readonly EngineContainer[],
   replaced: readonly string[],
 ): readonly Notice[] {
-  const elsewhere = containers.filter((container) => !isFromHere(container, project));
+  const elsewhere = containers.filter((container) => !isStartedFrom(project, container));
   const folder = elsewhere[0]?.folder;
   const isFirstChange = folder !== undefined && elsewhere.length === containers.length;
   // Unchanged containers keep the name of a folder that has been renamed.

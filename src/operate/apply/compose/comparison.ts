@@ -6,8 +6,9 @@ import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import { known } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
-import { followMove } from "../../cluster/docker/containers.ts";
+import { followMove, isMilvus } from "../../cluster/docker/containers.ts";
 import { runsOn } from "../../cluster/docker/info.ts";
+import { hasLostFiles } from "../../cluster/docker/origin.ts";
 import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,
@@ -19,7 +20,6 @@ import {
   type Project,
   readServices,
 } from "../../cluster/docker/project.ts";
-import { hasLostFiles, isMilvus } from "../../cluster/docker/survey.ts";
 import { needsNewContainers } from "./differences.ts";
 import { askCompose, type Forecast } from "./dry-run.ts";
 import {

@@ -4,7 +4,6 @@ import { layOut } from "../../../../targets/compose/layout.ts";
 import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { pickCrashLines, searchedLines } from "../../cluster/crash-log.ts";
-import { readProjectComponents } from "../../cluster/docker/components.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { isOneOff, projectLabel } from "../../cluster/docker/objects.ts";
 import {
@@ -14,7 +13,6 @@ import {
   type Project,
   takeInventory,
 } from "../../cluster/docker/project.ts";
-import { subjectOf } from "../../cluster/subject.ts";
 import type { OwnData } from "../installer.ts";
 import {
   type Destruction,
@@ -29,7 +27,6 @@ import { ProjectRecords } from "../record/docker.ts";
 import { EnvFile } from "../secrets/env-file.ts";
 import { refuseUnproven } from "../secrets/recovery.ts";
 import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
-import type { Inspected } from "../status/status.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
@@ -51,7 +48,6 @@ const noFindings: Findings = { refusals: [], warnings: [], unchecked: [] };
 export class Compose implements Installer {
   readonly subject: string;
   readonly folder: string;
-  readonly doctorOptions: Installer["doctorOptions"];
   readonly tools: Installer["tools"];
   readonly lock: ProjectLock;
   readonly records: ProjectRecords;
@@ -63,21 +59,15 @@ export class Compose implements Installer {
   #watch: Watch;
 
   constructor(project: Project, host: Host) {
-    const { name, engine, info, folder } = project;
-    const { context } = engine.tools.environment;
-    const platform = {
-      tool: engine.program,
-      context: context ?? (info.ClientInfo?.Context || undefined),
-    };
+    const { name, engine, folder } = project;
     const services = listStartedServices(project);
     const images = listImages([
       ...services.filter(({ product }) => product === "milvus"),
       ...services,
     ]);
 
-    this.subject = subjectOf({ platform, place: name, files: undefined });
+    this.subject = project.subject;
     this.folder = folder;
-    this.doctorOptions = { engine: engine.program, project: name, ...(context && { context }) };
     this.tools = engine.tools;
     this.lock = new ProjectLock(engine, name, images);
     this.records = new ProjectRecords(project, host);
@@ -114,13 +104,13 @@ export class Compose implements Installer {
 
     const planned = planProject(project, comparison);
     const installed = await withRenewal(planned, project, comparison, await this.secrets.read());
-    const refusals =
-      installed.steps.length === 0 && project.recovered === undefined
-        ? []
-        : [refuseUnfinishedRename, refuseOtherProject, refuseDataInUse].flatMap((refuse) =>
-            refuse(project, inventory),
-          );
-    refusals.push(...refuseDivergedVolumes(project, inventory));
+    const changesProject = installed.steps.length > 0 || project.recovered !== undefined;
+    const refusals = [
+      ...(changesProject ? refuseUnfinishedRename(project, inventory) : []),
+      ...refuseOtherProject(project, inventory),
+      ...(changesProject ? refuseDataInUse(project, inventory) : []),
+      ...refuseDivergedVolumes(project, inventory),
+    ];
     if (refusals.length > 0) return { ...installed, notes: [], refusals };
     return {
       ...installed,
@@ -160,12 +150,6 @@ export class Compose implements Installer {
       .filter((raw) => !isOneOff(raw))
       .map((raw) => ({ ...containerOf(raw), raw }));
     return this.#watch.assess(containers, engine.tools.environment.machine.now());
-  }
-
-  inspect(): Inspected {
-    const { subject, tools, records } = this;
-    const readComponents = () => readProjectComponents(this.#project);
-    return { view: this.#project.built.view, subject, tools, records, readComponents };
   }
 
   readDestruction(recorded: OwnData = {}): Promise<Destruction> {

@@ -5,6 +5,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { toolText } from "../../../base/text/shell.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
+import { isMilvus } from "../../cluster/docker/containers.ts";
 import type { Network } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,
@@ -13,7 +14,6 @@ import {
   type Project,
   readServices,
 } from "../../cluster/docker/project.ts";
-import { isMilvus } from "../../cluster/docker/survey.ts";
 import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { type Installed, objectChange, type Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";

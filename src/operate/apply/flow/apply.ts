@@ -92,18 +92,12 @@ async function readPlan(session: Session): Promise<Plan> {
 }
 
 /** Compose replaces all members of a store together, which is an outage in any case. */
-async function weighRestarts(
-  { built, environment, installer }: Session,
-  plan: Plan,
-): Promise<Plan> {
-  const { view } = built;
+async function weighRestarts({ built, cluster }: Session, plan: Plan): Promise<Plan> {
   const isRolling = plan.difference.changes.some(({ code }) => code === "rolling-restart");
-  if (view.target === "compose" || !isRolling) return plan;
+  if (cluster.kind === "project" || !isRolling) return plan;
 
-  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { withStoreRestarts } = await import("../kubernetes/store-restarts.ts");
-  const namespace = new Namespace(view, environment, installer.doctorOptions.context);
-  return await withStoreRestarts(plan, view, namespace);
+  return await withStoreRestarts(plan, built.view, cluster);
 }
 
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
@@ -131,7 +125,7 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
     request.procedure === "--upgrade in-place" || findUpgradedVersion(session, shown) !== undefined;
   const baseline = isUpgrade ? await takeBaseline(session) : undefined;
   const mayUnload = shown.presence !== "none" && shown.difference.changes.length > 0;
-  const before = mayUnload ? await session.doctor.diagnoseProgram() : undefined;
+  const before = mayUnload ? await session.doctor.diagnoseBefore() : undefined;
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));

@@ -54,14 +54,8 @@ export async function diagnose(
   logs: LogChoice = "all",
   seconds?: number,
 ): Promise<Diagnosis> {
-  const { host, doctor, built, installer, output } = session;
-  output.activity("running health checks");
-
-  const options = installer.doctorOptions;
-  const main = built.files.slice(0, 1).map(({ path }) => host.paths.join(built.folder, path));
-  // Compose's folder may also have the files of an application.
-  const operands = options.project === undefined ? [built.folder] : main;
-  return await doctor.diagnose(operands, logs, seconds);
+  session.output.activity("running health checks");
+  return await session.doctor.diagnose(logs, seconds);
 }
 
 /** Returns a sentence on whether clients can use Milvus. "Serving" rests on a request that Milvus has answered. */

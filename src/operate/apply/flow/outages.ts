@@ -25,17 +25,15 @@ const notice = defineNotices({
 
 /** Returns the findings about Secrets that have changed behind the back of a running store. */
 export async function checkSecretsInUse(
-  { built: { view }, environment, installer }: Session,
+  { cluster }: Session,
   { presence, steps, difference: { changes } }: Plan,
 ): Promise<Partial<Findings>> {
   // Compose replaces every container whose variables change, and so does a new login in the cluster file.
   const restartsBoth = changes.some(({ code }) => code === "changed-store-login");
-  if (view.target === "compose" || presence === "none" || restartsBoth) return {};
+  if (cluster.kind === "project" || presence === "none" || restartsBoth) return {};
 
-  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { checkStoreSecrets } = await import("../kubernetes/checks/store-secrets.ts");
-  const namespace = new Namespace(view, environment, installer.doctorOptions.context);
-  return await checkStoreSecrets(namespace, steps.length > 0 && changes.some(startsContainers));
+  return await checkStoreSecrets(cluster, steps.length > 0 && changes.some(startsContainers));
 }
 
 function startsContainers({ code, replacesContainers }: Change): boolean {
@@ -54,7 +52,7 @@ export async function checkLoadedReplicas(
     .filter(({ from, to }) => to > 0 && to < from);
   if (shrinking.length === 0) return {};
 
-  const diagnosis = await doctor.diagnoseProgram({ asksAll: true });
+  const diagnosis = await doctor.diagnoseBefore({ asksAll: true });
   if (isEmpty(diagnosis)) return {};
   const loaded = diagnosis?.collections?.mostReplicas;
   if (loaded === undefined) return { unchecked: [notice("uncounted-replicas")] };

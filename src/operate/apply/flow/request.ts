@@ -57,8 +57,8 @@ export interface Builder {
 
 /** The work that a run shares with `milvusc doctor`. */
 export interface Doctor {
-  /** Returns what the doctor finds in the cluster, compared with these files or folders. */
-  diagnose(paths: readonly string[], logs: LogChoice, seconds?: number): Promise<Diagnosis>;
-  /** The same for the program, whose files may be missing or outdated. Undefined if the doctor cannot use them. */
-  diagnoseProgram(options?: { readonly asksAll: boolean }): Promise<Diagnosis | undefined>;
+  /** Returns what the doctor finds in the cluster after a change. It asks every loaded collection. */
+  diagnose(logs: LogChoice, seconds?: number): Promise<Diagnosis>;
+  /** The same before a change, with the login that is valid then. It asks a sample, unless `asksAll` is set. */
+  diagnoseBefore(options?: { readonly asksAll: boolean }): Promise<Diagnosis>;
 }

@@ -29,7 +29,7 @@ export async function weighRoom({ built, doctor }: Session, plan: Plan): Promise
   const shrinks = roomOfCopy(built.view) < roomOfCopy(installedView);
   if (!shrinks) return plan;
 
-  const diagnosis = await doctor.diagnoseProgram({ asksAll: true });
+  const diagnosis = await doctor.diagnoseBefore({ asksAll: true });
   const bytes = diagnosis && measureCopy(diagnosis, installedView);
   if (diagnosis === undefined || bytes === undefined)
     return withFindings(plan, { unchecked: [unmeasuredMemory] });

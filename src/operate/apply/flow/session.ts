@@ -4,6 +4,7 @@ import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
 import type { Built } from "../../cluster/built.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
 import { type Environment, Failure } from "../../cluster/tools.ts";
 import type { Installer, Refusal } from "../installer.ts";
 import { withFindings } from "../plan.ts";
@@ -19,6 +20,7 @@ export interface Session {
   readonly output: Printer;
   readonly planned: PlannedBuild;
   readonly built: Built;
+  readonly cluster: Cluster;
   readonly installer: Installer;
   readonly report: Report;
 }
@@ -32,18 +34,11 @@ export function refuse(session: Session, refusals: readonly Refusal[]): Outcome 
 }
 
 /** Returns a refusal if the cluster's namespace is being deleted. */
-export async function refuseDeletion({
-  built: { view },
-  environment,
-  installer,
-}: Session): Promise<Refusal | undefined> {
-  if (view.target === "compose") return undefined;
+export async function refuseDeletion({ cluster }: Session): Promise<Refusal | undefined> {
+  if (cluster.kind === "project") return undefined;
 
-  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
   const { refuseDeletedNamespace } = await import("../kubernetes/deleted-namespace.ts");
-  return await refuseDeletedNamespace(
-    new Namespace(view, environment, installer.doctorOptions.context),
-  );
+  return await refuseDeletedNamespace(cluster);
 }
 
 /** Prints the refusals, and adds them to the report. */

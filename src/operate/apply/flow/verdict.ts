@@ -36,7 +36,7 @@ export async function verdictOf({ request, doctor }: Session, plan: Plan): Promi
   const others = blocking.filter(({ code }) => code !== handoverGap.code);
   const handovers = blocking.filter(({ code }) => code === handoverGap.code);
   const mayKillNode =
-    others.length === 0 && handovers.length > 0 && !isEmpty(await doctor.diagnoseProgram());
+    others.length === 0 && handovers.length > 0 && !isEmpty(await doctor.diagnoseBefore());
   return verdictFrom(mayKillNode ? handovers : others, gaps);
 }
 

@@ -4,13 +4,8 @@ import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import type { Built } from "../../cluster/built.ts";
 import { readManifest, readReleaseOrHistory } from "../../cluster/helm/release.ts";
-import {
-  type Namespace,
-  nameChartObjects,
-  openNamespace,
-} from "../../cluster/kubernetes/namespace.ts";
+import { type Namespace, nameChartObjects } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
-import type { Environment } from "../../cluster/tools.ts";
 import type { OwnData } from "../installer.ts";
 import {
   type Destruction,
@@ -36,13 +31,12 @@ import { lookAtRelease, refuseParent, refuseRelease } from "./installed.ts";
 import { planRelease, type ReleasePlan } from "./plan.ts";
 
 /** Returns the installer for the release that the files name. */
-export async function openHelm(built: Built, environment: Environment): Promise<Installer> {
-  return new Helm(built, await openNamespace(built.view, environment));
+export function openHelm(built: Built, namespace: Namespace): Installer {
+  return new Helm(built, namespace);
 }
 
 class Helm implements Installer {
   readonly subject: string;
-  readonly doctorOptions: Installer["doctorOptions"];
   readonly tools: Installer["tools"];
   readonly lock: NamespaceLock;
   readonly records: NamespaceRecords;
@@ -57,7 +51,6 @@ class Helm implements Installer {
 
   constructor(built: Built, namespace: Namespace) {
     this.subject = namespace.subject;
-    this.doctorOptions = namespace.doctorOptions;
     this.tools = namespace.tools;
     this.lock = new NamespaceLock(namespace, true);
     this.secrets = new NamespaceSecrets(built, namespace);

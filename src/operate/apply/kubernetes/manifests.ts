@@ -4,10 +4,9 @@ import type { Files } from "../../../base/host/host.ts";
 import { applyFolder } from "../../../compiler/emit/steps.ts";
 import { fileOf } from "../../../compiler/read/node.ts";
 import type { Built } from "../../cluster/built.ts";
-import { milvusIn, type Namespace, openNamespace } from "../../cluster/kubernetes/namespace.ts";
+import { milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { isWorkload, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import { printObjects } from "../../cluster/kubernetes/reader.ts";
-import type { Environment } from "../../cluster/tools.ts";
 import { type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeCodes } from "../refusals.ts";
@@ -30,10 +29,9 @@ import { checkSharedData } from "./shared-data.ts";
 
 export async function openManifests(
   built: Built,
-  environment: Environment,
+  namespace: Namespace,
   disk: Files,
 ): Promise<Installer> {
-  const namespace = await openNamespace(built.view, environment);
   const emitted = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
   const overlays = findOverlays(disk, built);
   const { objects: wanted, refusal } = await layOver(namespace.tools, emitted, overlays);
@@ -42,7 +40,6 @@ export async function openManifests(
   const preflight = createPreflight(namespace, built);
   return {
     subject: namespace.subject,
-    doctorOptions: namespace.doctorOptions,
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, hasNamespace),
     secrets: new NamespaceSecrets(built, namespace, wanted),

@@ -3,9 +3,8 @@
 import type { Files } from "../../../base/host/host.ts";
 import { applyFile } from "../../../compiler/emit/steps.ts";
 import type { Built } from "../../cluster/built.ts";
-import { type Namespace, openNamespace } from "../../cluster/kubernetes/namespace.ts";
+import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { findSame, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
-import type { Environment } from "../../cluster/tools.ts";
 import { type Installed, type Installer, nothingInstalled } from "../installer.ts";
 import { withPasswords } from "../passwords.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
@@ -31,12 +30,7 @@ import { checkSecrets, milvusWorkloads, otherInstallerRefusals } from "./refusal
 import { runningKinds } from "./rollout.ts";
 import { checkSharedData } from "./shared-data.ts";
 
-export async function openOperator(
-  built: Built,
-  environment: Environment,
-  disk: Files,
-): Promise<Installer> {
-  const namespace = await openNamespace(built.view, environment);
+export function openOperator(built: Built, namespace: Namespace, disk: Files): Installer {
   const resource = objectsOf(built.view.files)[0] as KubeObject;
   const refusals = findOverlays(disk, built).map((overlay) =>
     refuseOverlay(overlay, "`milvusc apply` only supports overlays for the `k8s` target"),
@@ -45,7 +39,6 @@ export async function openOperator(
   const preflight = createPreflight(namespace, built);
   return {
     subject: namespace.subject,
-    doctorOptions: namespace.doctorOptions,
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, true),
     secrets: new NamespaceSecrets(built, namespace),

@@ -1,9 +1,9 @@
 /** Finds the copies of a Compose project, and reads their states. src/operate/scripts/docker writes them. */
 import * as z from "zod/mini";
 import { findLine } from "../../../compiler/catalog/version.ts";
+import { isMilvus } from "../../cluster/docker/containers.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { projectLabel } from "../../cluster/docker/objects.ts";
-import { isMilvus } from "../../cluster/docker/survey.ts";
 import { type Copy, isEarlier, markPassedCopies, parseCopyState, type Storage } from "./state.ts";
 
 const inspectedVolumes = z.array(

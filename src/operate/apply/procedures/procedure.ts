@@ -211,8 +211,8 @@ function refuseRename(
   };
 }
 
-function refuseEngine({ installer }: Session): Refusal | undefined {
-  if (installer.doctorOptions.engine !== "podman") return undefined;
+function refuseEngine({ cluster }: Session): Refusal | undefined {
+  if (cluster.kind !== "project" || cluster.engine.program !== "podman") return undefined;
   return {
     code: "unsupported-engine",
     reason:

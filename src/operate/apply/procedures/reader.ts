@@ -4,7 +4,7 @@ import type { View } from "../../../compiler/read/view.ts";
 import type { Session } from "../flow/session.ts";
 import type { Copy, ProcedureReader } from "./state.ts";
 
-/** Returns the reader for the platform of the session, in the context that its installer has chosen. */
+/** Returns the reader for the platform of the session. `view` may be that of a former name. */
 export async function openReader(
   session: Session,
   view: View = session.built.view,
@@ -13,21 +13,10 @@ export async function openReader(
   return { ...reader, readCopies: async () => markOrphans(session, await reader.readCopies()) };
 }
 
-async function openPlatform(
-  { environment, installer }: Session,
-  view: View,
-): Promise<ProcedureReader> {
-  const { engine, context } = installer.doctorOptions;
-
-  if (engine === "docker" || engine === "podman") {
-    const { Engine } = await import("../../cluster/docker/engine.ts");
-    const { readOnDocker } = await import("./docker.ts");
-    return readOnDocker(view, new Engine(engine, environment));
-  }
-
-  const { Namespace } = await import("../../cluster/kubernetes/namespace.ts");
-  const { readOnKubernetes } = await import("./kubernetes.ts");
-  return readOnKubernetes(view, new Namespace(view, environment, context));
+async function openPlatform({ cluster }: Session, view: View): Promise<ProcedureReader> {
+  if (cluster.kind === "project")
+    return (await import("./docker.ts")).readOnDocker(view, cluster.engine);
+  return (await import("./kubernetes.ts")).readOnKubernetes(view, cluster.withView(view));
 }
 
 /** A copy outlasts `down -v`, and only the record knows that the cluster has begun anew since. */

@@ -10,12 +10,11 @@ import { identify } from "../../../compiler/read/cluster/commands.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { known } from "../../../compiler/read/value.ts";
 import { printCommand } from "../../cluster/advice.ts";
-import { containerOf } from "../../cluster/docker/containers.ts";
+import { containerOf, isMilvus } from "../../cluster/docker/containers.ts";
 import { runsOn } from "../../cluster/docker/info.ts";
 import { isOneOff, projectLabel, type Volume } from "../../cluster/docker/objects.ts";
 import type { Project } from "../../cluster/docker/project.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
-import { isMilvus } from "../../cluster/docker/survey.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { failureOf } from "../../cluster/tools.ts";
 import {
@@ -113,12 +112,12 @@ export class ProjectRecords implements Records {
           // A record that shares our data is compared with the program.
           if (hasOwnData || (isForeign && ignored === undefined)) return [];
 
-          const surroundings = {
+          const otherProjects = {
             volumes: unmoved,
             records: others,
             ignoredOrigins: ofIgnored.filter(isMilvus).map((raw) => containerOf(raw).folder),
           };
-          return refuseRename(this.#project, this.#checkouts, surroundings);
+          return refuseRename(this.#project, this.#checkouts, otherProjects);
         },
       },
     };

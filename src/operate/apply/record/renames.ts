@@ -13,7 +13,7 @@ import type { DataRecord } from "./format.ts";
 import type { Checkouts } from "./namesakes.ts";
 
 /** What the engine has of other projects. */
-export interface Surroundings {
+export interface OtherProjects {
   readonly volumes: readonly string[];
   /** The records whose data exists, with the newest last. */
   readonly records: readonly DataRecord[];
@@ -37,12 +37,12 @@ export function selectVolumes(volumes: readonly string[], project: string): read
 export function refuseRename(
   project: Project,
   checkouts: Checkouts,
-  surroundings: Surroundings,
+  others: OtherProjects,
 ): readonly Refusal[] {
-  const { volumes, records } = surroundings;
+  const { volumes, records } = others;
   const ignored = findIgnoredProject(project, checkouts);
   const isNew = !hasVolumes(project, volumes, project.name) && !isConfirmed(project);
-  if (ignored !== undefined && isNew && mayOwnData(project, ignored, checkouts, surroundings))
+  if (ignored !== undefined && isNew && mayOwnData(project, ignored, checkouts, others))
     return [refuseOtherName(project, ignored, true)];
 
   const former = records.findLast((record) => isFormerProject(record, project, checkouts));
@@ -71,7 +71,7 @@ function mayOwnData(
   project: Project,
   ignored: string,
   checkouts: Checkouts,
-  { volumes, records, ignoredOrigins }: Surroundings,
+  { volumes, records, ignoredOrigins }: OtherProjects,
 ): boolean {
   const { paths, folder, main } = project;
   const record = records.findLast(({ cluster }) => cluster.place.project === ignored);
@@ -144,6 +144,20 @@ export function refuseOtherName(project: Project, former: string, mayBeNew = fal
     remedy: [
       ...adviseOnName(project, former),
       ...(mayBeNew && isNamedByFolder(project) ? [ofNewCheckout] : []),
+    ],
+  };
+}
+
+/** Returns the refusal for a project that unrelated files have started under our name. */
+export function refuseForeignProject(name: string, origin: string): Refusal {
+  return {
+    code: "foreign-project",
+    reason: `a Compose project named "${name}" already exists, and was started from ${origin}`,
+    remedy: [
+      "If that's a different cluster, rename this one: set `project NEW-NAME` in the " +
+        "cluster file's `target compose` block.",
+      "If it's the same cluster, run `milvusc apply` in that checkout. If you used `milvusc import`, " +
+        "follow the steps that it printed.",
     ],
   };
 }

@@ -6,15 +6,15 @@ import type { Container } from "../observations/observations.ts";
 import { identityOf, systemOf } from "../system.ts";
 import { containerOf } from "./containers.ts";
 import { listLogCommands } from "./logs.ts";
-import { isOneOff, projectLabel } from "./objects.ts";
+import { type Inspected, labelOf } from "./objects.ts";
 import { isProvablyOurs } from "./ownership.ts";
 import type { Project } from "./project.ts";
 
 /** Returns the cluster's own containers. The project may also have those of an application. */
-export async function readProjectComponents(project: Project): Promise<Running> {
+export function findProjectComponents(project: Project, listed: readonly Inspected[]): Running {
   const { engine, name, emitted, built, paths, folder } = project;
-  const containers = (await engine.containers(`${projectLabel}=${name}`))
-    .filter((raw) => !isOneOff(raw))
+  const containers = listed
+    .filter((raw) => labelOf(raw, "project") === name)
     .map((raw) => ({ ...containerOf(raw), raw }))
     .filter((container) => emitted.includes(container.service) || isProvablyOurs(container));
 

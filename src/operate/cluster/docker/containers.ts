@@ -5,6 +5,7 @@ import { isSame } from "../../../compiler/read/fields.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import type { Container } from "../observations/observations.ts";
 import { timeOf } from "../session.ts";
+import { identityOf } from "../system.ts";
 import { type Bindings, type Config, type Inspected, labelOf } from "./objects.ts";
 
 /** A path as the user's machine has it. Docker Desktop puts a prefix before it. */
@@ -189,4 +190,12 @@ export function followMove(container: Container, folder: string, machine: Machin
     mount.source = moved;
     container.hasMoved = true;
   }
+}
+
+export function isMilvus(raw: Inspected): boolean {
+  return identityOf(containerOf(raw)).role === "milvus";
+}
+
+export function projectOrContainerName(raw: Inspected): string {
+  return labelOf(raw, "project") ?? containerOf(raw).name;
 }

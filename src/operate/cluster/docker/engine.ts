@@ -1,5 +1,7 @@
 /** Asks Docker or Podman, whichever has the project. */
+
 import * as z from "zod/mini";
+import { contextOptions } from "../context.ts";
 import { type Environment, failureOf, parseOutput, Tools } from "../tools.ts";
 import { chooseProgram, type Program, programs } from "./choice.ts";
 import { readToEnd, timeOfLine } from "./damaged-log.ts";
@@ -14,10 +16,10 @@ export class Engine {
   readonly tools: Tools;
 
   constructor(program: Engine["program"], environment: Environment) {
-    const option = program === "docker" ? "--context" : "--connection";
-    const { context } = environment;
     this.program = program;
-    this.tools = new Tools(environment, context ? { [program]: [`${option}=${context}`] } : {});
+    this.tools = new Tools(environment, {
+      [program]: contextOptions(program, environment.context),
+    });
   }
 
   info(): Promise<Info> {

@@ -1,5 +1,7 @@
 /** Tells which cluster the Compose files of a container belong to, also if they are in another checkout. */
+
 import type { Paths } from "../../../base/host/host.ts";
+import type { Machine } from "../../../base/host/machine.ts";
 import { type Inspected, labelOf } from "./objects.ts";
 
 /** From deploy/CLUSTER/TARGET/compose.yaml, an application that includes the file is so many names away. */
@@ -33,4 +35,15 @@ export function isFromCheckout(
       .map((way) => readFile(paths.join(paths.dirname(file), way)));
     return [text, ...included].some((candidate) => candidate !== undefined && isOurs(candidate));
   });
+}
+
+/**
+ * Whether the Compose file that a container came from is gone. Its folder tells less: the engine creates that again for
+ * a container that mounts something below it.
+ */
+export function hasLostFiles(raw: Inspected, machine: Machine): boolean {
+  const [file = ""] = labelOf(raw, "project.config_files")?.split(",") ?? [];
+  // Old releases of Compose keep a relative path, and standard input is `-`.
+  const path = /^(?:\/|\w:)/.test(file) ? file : labelOf(raw, "project.working_dir");
+  return machine.statusOf(path ?? "") === null;
 }

@@ -11,18 +11,28 @@ import { applicationAbove } from "../../../compiler/project/search.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
+import { overriddenProjectName } from "../../../review/changes/pair.ts";
 import type { Built } from "../built.ts";
 import type { Container, Files } from "../observations/observations.ts";
+import { subjectOf } from "../subject.ts";
 import { type Command, commandText, type Environment, Failure } from "../tools.ts";
 import { containerOf } from "./containers.ts";
 import { chooseEngine, type Engine } from "./engine.ts";
 import { type Info, isPodman } from "./info.ts";
+import {
+  isStartedHere,
+  type LocalDisk,
+  type Location,
+  locateProject,
+  type ProjectFiles,
+} from "./locate.ts";
 import {
   findImage,
   type Inspected,
   isOneOff,
   labelOf,
   type Network,
+  projectLabel,
   readImages,
   type Volume,
 } from "./objects.ts";
@@ -37,7 +47,10 @@ export interface ComposeRequest {
 }
 
 export interface Project extends Omit<ComposeRequest, "engine"> {
+  readonly kind: "project";
   readonly name: string;
+  /** The project, the engine and its context, as a phrase. */
+  readonly subject: string;
   readonly built: Built;
   readonly engine: Engine;
   readonly info: Info;
@@ -90,9 +103,12 @@ export async function openProject(
 
   const application =
     view.includer === undefined ? undefined : await applicationAbove(built.snapshot);
+  const context = environment.context ?? (info.ClientInfo?.Context || undefined);
   return {
     ...request,
+    kind: "project",
     name,
+    subject: subjectOf({ platform: { tool: engine.program, context }, place: name }),
     built,
     engine,
     info,
@@ -121,6 +137,41 @@ async function readInfo(engine: Engine, isNamed: boolean): Promise<Info> {
       "Podman is also installed. To use it, add `--engine podman`, unless this Milvus cluster's data is in Docker.",
     ]);
   }
+}
+
+/** Returns the project's files and the means to read others, as the functions of locate.ts take them. */
+export function describeFiles(project: Project): readonly [ProjectFiles, LocalDisk] {
+  const { name, built, engine, emitted, main, paths } = project;
+  const { includer, cluster } = built.view;
+  const generated = {
+    cluster,
+    path: paths.resolve(main.path),
+    includer: includer && paths.resolve(includer),
+  };
+  const folder = paths.resolve(built.folder);
+  return [
+    {
+      name,
+      overruledName: overriddenProjectName(built.view),
+      folder,
+      services: emitted,
+      generated,
+    },
+    { machine: engine.tools.environment.machine, paths, read: (path) => built.read(path)?.text },
+  ];
+}
+
+/** Returns where the project's files run, with the containers that were read to find out. */
+export async function readLocation(
+  project: Project,
+): Promise<{ readonly location: Location; readonly containers: readonly Inspected[] }> {
+  const [files, disk] = describeFiles(project);
+  const list = async (label: string): Promise<readonly Inspected[]> =>
+    (await project.engine.containers(label)).filter((container) => !isOneOff(container));
+
+  const named = await list(`${projectLabel}=${project.name}`);
+  const containers = isStartedHere(named, files, disk) ? named : await list(projectLabel);
+  return { location: locateProject(containers, files, disk), containers };
 }
 
 /** Returns the containers, networks and volumes of the project's engine. */

@@ -5,6 +5,7 @@ import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { printCommand } from "../advice.ts";
+import { contextOptions } from "../context.ts";
 import { subjectOf } from "../subject.ts";
 import { identityOf, type Member } from "../system.ts";
 import { type Command, type Environment, Failure, Tools } from "../tools.ts";
@@ -22,6 +23,7 @@ const asJson = ["--show-managed-fields", "--output=json"];
 const findCommand = ["kubectl", "get", "-f", "-", "--ignore-not-found", ...asJson];
 
 export class Namespace {
+  readonly kind = "namespace";
   readonly tools: Tools;
   readonly name: string;
   /** The Helm release, the operator's resource or the cluster. */
@@ -43,20 +45,20 @@ export class Namespace {
       instance: this.instance,
       fullName: readFullName(view, this.instance),
     };
-    this.tools = new Tools(
-      environment,
-      context ? { kubectl: [`--context=${context}`], helm: [`--kube-context=${context}`] } : {},
-    );
+    this.tools = new Tools(environment, {
+      kubectl: contextOptions("kubectl", context),
+      helm: contextOptions("helm", context),
+    });
+  }
+
+  /** Returns the namespace of other files, such as those from before a migration, in the same context. */
+  withView(view: View): Namespace {
+    return new Namespace(view, this.tools.environment, this.context);
   }
 
   get subject(): string {
     const platform = { tool: "kubectl", context: this.context } as const;
-    return subjectOf({ platform, place: this.name, files: undefined });
-  }
-
-  get doctorOptions(): Readonly<Record<string, string>> {
-    const { name, instance, context } = this;
-    return { namespace: name, release: instance, ...(context && { context }) };
+    return subjectOf({ platform, place: this.name });
   }
 
   /** The Namespace to create if it is missing: that of the files, or else one with the program's labels. */

@@ -8,6 +8,7 @@ import type { View } from "../../../compiler/read/view.ts";
 import { engineCommands } from "../../cluster/commands.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { readToEnd, timeOfLine } from "../../cluster/docker/damaged-log.ts";
+import type { FoundProject } from "../../cluster/docker/find.ts";
 import {
   findImage,
   type Image,
@@ -16,7 +17,7 @@ import {
   readImages,
 } from "../../cluster/docker/objects.ts";
 import { runningView } from "../../cluster/docker/running-view.ts";
-import type { Picked, Survey } from "../../cluster/docker/survey.ts";
+import type { Survey } from "../../cluster/docker/survey.ts";
 import { givenOf } from "../../cluster/files.ts";
 import type {
   Container,
@@ -53,7 +54,7 @@ import { givesDoubt, splitLogs } from "./needed-logs.ts";
 
 export async function observeEngine(
   survey: Survey,
-  { place, own }: Picked,
+  { place, own }: FoundProject,
   files: Files | undefined,
   view: View | undefined,
   token: string | undefined,

@@ -36,7 +36,7 @@ async function check(nodes, diagnosis, changes = []) {
   const session = {
     request: { failOn: ["outage"] },
     built: { view: withNodes(nodes) },
-    doctor: { diagnoseProgram: () => diagnosis },
+    doctor: { diagnoseBefore: () => diagnosis },
   };
   const plan = await weighRoom(session, {
     installedView,

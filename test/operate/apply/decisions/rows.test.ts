@@ -1,8 +1,10 @@
 /** How the rows and the login after a procedure decide its outcome. Milvus answers through `docker exec curl`. */
+
 import { expect, test } from "vitest";
 import { normalizeKey } from "../../../../src/compiler/catalog/configuration.ts";
 import { known } from "../../../../src/compiler/read/value.ts";
 import { takeBaseline, verifyResult } from "../../../../src/operate/apply/procedures/verify.ts";
+import { Engine } from "../../../../src/operate/cluster/docker/engine.ts";
 import { endOfReply } from "../../../../src/operate/cluster/inside/rest.ts";
 
 const container = {
@@ -59,11 +61,12 @@ async function verify(before, after, procedure = {}, { token, named } = {}) {
   const print = (text) => {
     said += text;
   };
+  const environment = { machine, user: { interruption: new AbortController().signal } };
   const session = {
     request: { token },
     report: {},
-    environment: { machine, user: { interruption: new AbortController().signal } },
-    installer: { doctorOptions: { engine: "docker" } },
+    environment,
+    cluster: { kind: "project", engine: new Engine("docker", environment) },
     built: {
       view: {
         place: {},

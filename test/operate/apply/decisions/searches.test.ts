@@ -51,9 +51,8 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
     report: {},
     built: { files: [], folder: "deploy", resolved },
     planned: { request: { sources: { listClusterFiles: () => [] } } },
-    installer: { doctorOptions: {} },
     output: new Output(host, []),
-    doctor: { diagnose: (_paths, _logs, seconds) => doctor(time, seconds) },
+    doctor: { diagnose: (_logs, seconds) => doctor(time, seconds) },
     environment: {
       seconds: 1200,
       user: { interruption: controller.signal },
