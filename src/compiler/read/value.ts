@@ -112,6 +112,23 @@ export function currentText(value: Value | undefined): string {
   return resolvedOf(value) ?? value?.text ?? "";
 }
 
+/** Whether two values come to the same text, with `.env` and the defaults of their variables. */
+export function isSameResolved(one: Value | undefined, other: Value | undefined): boolean {
+  return isSameNormalized((text) => text, one, other);
+}
+
+/** Like `isSameResolved`, for texts that have several spellings. */
+export function isSameNormalized(
+  normalized: (text: string) => string,
+  one: Value | undefined,
+  other: Value | undefined,
+): boolean {
+  if (one === undefined || other === undefined) return one === other;
+  const [old, now] = [resolvedOf(one), resolvedOf(other)];
+  if (old !== undefined && now !== undefined) return normalized(old) === normalized(now);
+  return one.kind === other.kind && normalized(one.text) === normalized(other.text);
+}
+
 /** Converts an amount such as `2g` to a plain number. `parse` returns NaN for a text that is none. */
 export function amountOf(
   value: Value | undefined,

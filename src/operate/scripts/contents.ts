@@ -3,8 +3,8 @@
  * another number of replicas, or is replaced by another product, such as MinIO by SeaweedFS.
  */
 import { isLikeMinio, productOf } from "../../compiler/catalog/products.ts";
+import { changedNames } from "../../compiler/read/compare-stores.ts";
 import type { StoreChange } from "../../review/changes/pair.ts";
-import { changedNames } from "../../review/changes/stores.ts";
 
 /** `snapshot` saves and restores a snapshot of etcd. `mirror` copies all buckets over the S3 API. */
 export type ContentCopy = "snapshot" | "mirror";

@@ -12,10 +12,11 @@ import { isSameFamily, productOf } from "../../compiler/catalog/products.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { changedPaths, compareValues, isSame } from "../../compiler/read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
+import { isSameResolved } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { optionalParts, withChartPods } from "./chart/pods.ts";
-import { isSameImage, isSameResolved } from "./stores.ts";
+import { isSameImage } from "./stores.ts";
 
 export interface ComponentChange {
   readonly name: string;

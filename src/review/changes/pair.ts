@@ -2,12 +2,14 @@
  * Builds the `Comparison` that each check in kinds/ gets: what the old and the new files of one cluster deploy (their
  * views), and which components and stores differ. The stores hold Milvus' metadata, objects and message queue.
  */
+
+import { changedNames, isSameStore } from "../../compiler/read/compare-stores.ts";
 import { textAt } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
+import { currentText, isSameResolved } from "../../compiler/read/value.ts";
 import { type Place, type Store, unreadClausesOf, type View } from "../../compiler/read/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { type ComponentChange, compareComponents, type ValueReader } from "./components.ts";
-import { changedNames, isGrown, isSameResolved, isSameStore, withNamesInUse } from "./stores.ts";
+import { isGrown, withNamesInUse } from "./stores.ts";
 
 export interface ClusterView extends View {
   readonly cluster: string;

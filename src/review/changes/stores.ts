@@ -1,7 +1,6 @@
 /**
- * Decides whether the old and the new files lead Milvus to the same store, however they spell its address. A store
- * holds Milvus' metadata, objects or message queue. Its "members" are its replicas, and its "names" say where the data
- * is inside it, such as a bucket and a prefix. This file also formats stores for messages.
+ * Recognizes a resized store, and formats stores for messages. A store holds Milvus' metadata, objects or message
+ * queue. Its "members" are its replicas, and its "names" say where the data is inside it, such as a bucket and a prefix.
  */
 
 import { counted } from "../../base/text/lists.ts";
@@ -9,62 +8,22 @@ import {
   ignoredPulsarKeys,
   ignoresPulsarTenant,
 } from "../../compiler/catalog/milvus/pulsar-tenant.ts";
-import { isSameFamily } from "../../compiler/catalog/products.ts";
-import { amazonRegionAt, isGlobalAmazon } from "../../compiler/catalog/stores/clouds.ts";
 import { parseQuantity } from "../../compiler/model/quantity.ts";
 import { withRegistry } from "../../compiler/model/registry.ts";
+import { changedNames, isDiskOff, isSameStore } from "../../compiler/read/compare-stores.ts";
 import { textAt } from "../../compiler/read/node.ts";
-import { placeOf } from "../../compiler/read/paths.ts";
-import { currentText, joined, known, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import {
-  type Disk,
-  type Store,
-  settingOf,
-  type View,
-  type Workload,
-} from "../../compiler/read/view.ts";
-
-/** Whether two values come to the same text, with `.env` and the defaults of their variables. */
-export function isSameResolved(one: Value | undefined, other: Value | undefined): boolean {
-  return isSameNormalized((text) => text, one, other);
-}
+  isSameNormalized,
+  isSameResolved,
+  known,
+  resolvedOf,
+  type Value,
+} from "../../compiler/read/value.ts";
+import type { Store, View, Workload } from "../../compiler/read/view.ts";
 
 /** Whether two names mean one image, as `milvusdb/milvus:v1` and `docker.io/milvusdb/milvus:v1` do. */
 export function isSameImage(one: Value | undefined, other: Value | undefined): boolean {
   return isSameNormalized(withRegistry, one, other);
-}
-
-function isSameNormalized(
-  normalized: (text: string) => string,
-  one: Value | undefined,
-  other: Value | undefined,
-): boolean {
-  if (one === undefined || other === undefined) return one === other;
-  const [old, now] = [resolvedOf(one), resolvedOf(other)];
-  if (old !== undefined && now !== undefined) return normalized(old) === normalized(now);
-  return one.kind === other.kind && normalized(one.text) === normalized(other.text);
-}
-
-/** Whether Milvus finds its data in `after`, provided that the disks stay. */
-export function isSameStore(before: Store, after: Store, old: View, now: View): boolean {
-  if (before.placement !== after.placement || changedNames(before, after).length > 0) return false;
-  // The product of an external object store does not count, because one server can be addressed as `s3` or `gcs`.
-  const ignoresProduct = before.placement === "external" && before.kind === "objects";
-  if (before.product !== after.product && !ignoresProduct && !isForkInPlace(before, after))
-    return false;
-  if (before.placement === "external") return sharesAddress(before, after, old, now);
-  // With another number of members, a store starts empty or refuses to start.
-  return before.members === after.members && isDiskOff(before) === isDiskOff(after);
-}
-
-/** Whether a fork takes over the services or the disks of a store, as Silo can with those of MinIO. */
-function isForkInPlace(before: Store, after: Store): boolean {
-  const keepsDisk = (disk: Disk): boolean =>
-    disk.kind !== "none" && after.disks.some((other) => isSameDisk(disk, other));
-  return (
-    isSameFamily(before.product, after.product) &&
-    (before.workloads.join() === after.workloads.join() || before.disks.every(keepsDisk))
-  );
 }
 
 /** In Helm's output, a label names the chart that has made a workload. */
@@ -102,78 +61,6 @@ export function withNamesInUse(store: Store, { milvus }: View): Store {
 
   const inUse = Object.entries(ignoredPulsarKeys).map(([key, text]) => [key, known(text)]);
   return { ...store, names: { ...store.names, ...Object.fromEntries(inUse) } };
-}
-
-export function changedNames(before: Store, after: Store): readonly string[] {
-  return Object.keys({ ...before.names, ...after.names }).filter(
-    (name) => !isSameResolved(before.names[name], after.names[name]),
-  );
-}
-
-/** The members of an external store come and go, so one address in common makes it the same store. */
-function sharesAddress(before: Store, after: Store, old: View, now: View): boolean {
-  if (before.addresses.length + after.addresses.length === 0) return true;
-  // These ports are ignored, because switching TLS on changes them while the server stays the same.
-  const port = before.kind === "queue" ? /:\d+$/ : /:(?:80|443)$/;
-  const normalized = (text: string) => text.replace(port, "").replace(/\.(?=:|$)/, "");
-  const [one, other] = [amazonRegionOf(before, old), amazonRegionOf(after, now)];
-  if (one !== undefined && other !== undefined && areSameAmazonRegion(one, other)) return true;
-  const namesMeantBy = ({ addresses }: Store, view: View): readonly Value[] =>
-    addresses.flatMap((address) => resolvedNames(address, view));
-  return namesMeantBy(before, old).some((one) =>
-    namesMeantBy(after, now).some((other) => isSameNormalized(normalized, one, other)),
-  );
-}
-
-/**
- * The region, if the address is one of Amazon S3's own endpoints: a bucket is the same behind all of those. The global
- * endpoint leads to the region that Milvus is told, or else to the region that has the bucket.
- */
-function amazonRegionOf({ kind, addresses: [address] }: Store, view: View): string | undefined {
-  const host = resolvedOf(address)?.replace(/\.?(?::(?:80|443))?$/, "");
-  if (kind !== "objects" || host === undefined) return undefined;
-  if (!isGlobalAmazon(host)) return amazonRegionAt(host);
-  return resolvedOf(settingOf(view, "minio.region")) || regionOfBucket;
-}
-
-const regionOfBucket = "any";
-
-/** China and GovCloud have bucket names of their own, which the global endpoint doesn't reach. */
-function areSameAmazonRegion(...regions: readonly [string, string]): boolean {
-  if (regions[0] === regions[1]) return true;
-  return regions.includes(regionOfBucket) && !regions.some((name) => /^(?:cn|us-gov)-/.test(name));
-}
-
-/**
- * What an address can mean in a pod, where `etcd`, `etcd.NAMESPACE` and `etcd.NAMESPACE.svc.cluster.local` are one
- * Service (kubernetes.io/docs/concepts/services-networking/dns-pod-service).
- */
-function resolvedNames(address: Value, { place: { namespace } }: View): readonly Value[] {
-  const [, host, port = ""] = /^([^:]+)(:\d+)?$/.exec(resolvedOf(address) ?? "") ?? [];
-  if (namespace === undefined || host === undefined || /^[\d.]+$/.test(host)) return [address];
-  const service = /^(.+)\.svc(?:\.cluster\.local\.?)?$/.exec(host)?.[1];
-  const local = `${host}.${currentText(namespace)}`;
-  const hosts = service ? [service] : host.includes(".") ? [host, local] : [local];
-  return hosts.map((one) => known(one + port));
-}
-
-export function isDiskOff({ disks }: Store): boolean {
-  return disks.length > 0 && disks.every(({ kind }) => kind === "none");
-}
-
-/** Returns whether two disks are one place, by their folder, or else their device, or else their name. */
-export function isSameDisk(one: Disk, other: Disk): boolean {
-  const pathOf = ({ source, below }: Disk) => joined([source, below === "" ? "" : `/${below}`]);
-  const [first, second] = [placeOf(one), placeOf(other)];
-  if (first.kind === "folder" && second.kind === "folder")
-    return isSameResolved(pathOf(first), pathOf(second));
-  if (one.hasDevice && other.hasDevice)
-    return one.backing === other.backing && one.below === other.below;
-
-  // The backing of an external volume is unknown, and then counts as the same.
-  const isSameBacking =
-    one.backing === undefined || other.backing === undefined || one.backing === other.backing;
-  return one.kind === other.kind && isSameBacking && isSameResolved(pathOf(one), pathOf(other));
 }
 
 /** A value for a message, as it is written. If only `.env` makes it differ from `other`, it is shown resolved. */

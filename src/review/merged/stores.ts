@@ -2,6 +2,7 @@
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { dependencyOf } from "../../compiler/model/queries.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
+import { compareStores } from "../../compiler/read/compare-stores.ts";
 import { type Store, storeOf } from "../../compiler/read/view.ts";
 import { type Comparison, type Difference, quoted } from "./difference.ts";
 import { isGiven } from "./read-back.ts";
@@ -27,12 +28,21 @@ export function storeDifferences(comparison: Comparison): readonly Difference[] 
     if (store === undefined || store.unread.length > 0) return [];
 
     const statement = statementOf(wanted, deployment);
-    if (kindOf(wanted) === kindOf(store))
-      return [...addressDifference(wanted, store), ...nameDifferences(wanted, store)].map(
-        (difference) => ({ ...difference, isVital: true, statement }),
-      );
-    const kinds = { stated: kindOf(wanted), deployed: kindOf(store) };
-    return { subject: titles[store.kind], ...kinds, isVital: true, statement, at: store.at };
+    const differences = compareStores(wanted, store, stated, merged);
+    const isOtherStore =
+      differences.some((difference) => difference.kind === "product" && !difference.isDialect) ||
+      (wanted.placement === "external") !== (store.placement === "external");
+    if (isOtherStore) {
+      const kinds = { stated: kindOf(wanted), deployed: kindOf(store) };
+      return { subject: titles[store.kind], ...kinds, isVital: true, statement, at: store.at };
+    }
+
+    return differences
+      .flatMap((difference) => {
+        if (difference.kind === "address") return describeAddresses(wanted, store);
+        return difference.kind === "name" ? describeName(difference.name, wanted, store) : [];
+      })
+      .map((values) => ({ ...values, isVital: true, statement }));
   });
 }
 
@@ -41,7 +51,6 @@ function statementOf({ kind, placement }: Store, deployment: Deployment): IrPath
   return placement === "external" ? ["externals", product] : ["dependencies", kind];
 }
 
-/** The provider of an external object store is only a dialect. Its address says where the objects are. */
 function kindOf({ kind, product, placement }: Store): string {
   if (placement !== "external") return product;
   return kind === "objects" ? "an external object store" : `an external ${product}`;
@@ -49,26 +58,28 @@ function kindOf({ kind, product, placement }: Store): string {
 
 type Values = Omit<Difference, "isVital" | "statement">;
 
-function addressDifference(wanted: Store, store: Store): readonly Values[] {
+function describeAddresses(wanted: Store, store: Store): readonly Values[] {
   const listOf = ({ addresses }: Store) => addresses.map(({ text }) => text).toSorted();
   const [stated, deployed] = [listOf(wanted).join(), listOf(store).join()];
   const isOpen = store.addresses.some(({ kind, at }) => kind !== "known" || isGiven(at));
-  if (stated === deployed || isOpen) return [];
+  if (isOpen) return [];
 
   const subject = `${titles[store.kind]}'s address`;
   return [{ subject, stated: quoted(stated), deployed: quoted(deployed), at: store.at }];
 }
 
-function nameDifferences(wanted: Store, store: Store): readonly Values[] {
-  return Object.entries(wanted.names).flatMap(([name, { text, at }]) => {
-    // The IR has a rare key such as `etcd.metaSubPath` only if the program sets it, and never the layout of disks.
-    const isStated = name in nameTitles || (name.includes(".") && at !== undefined);
-    const value = store.names[name];
-    if (!isStated || value === undefined || value.kind === "unknown") return [];
-    if (value.text === text || isGiven(value.at)) return [];
-    const subject = name.includes(".") ? name : `the ${nameTitles[name]} in ${titles[store.kind]}`;
-    return { subject, stated: quoted(text), deployed: quoted(value.text), at: value.at };
-  });
+function describeName(name: string, wanted: Store, store: Store): readonly Values[] {
+  const [stated, deployed] = [wanted.names[name], store.names[name]];
+  if (stated === undefined || deployed === undefined) return [];
+
+  // The IR has a rare key such as `etcd.metaSubPath` only if the program sets it, and never the layout of disks.
+  const isStated = name in nameTitles || (name.includes(".") && stated.at !== undefined);
+  if (!isStated || deployed.kind === "unknown" || isGiven(deployed.at)) return [];
+
+  const subject = name.includes(".") ? name : `the ${nameTitles[name]} in ${titles[store.kind]}`;
+  return [
+    { subject, stated: quoted(stated.text), deployed: quoted(deployed.text), at: deployed.at },
+  ];
 }
 
 const nameTitles: Readonly<Record<string, string>> = {

@@ -9,11 +9,11 @@ import {
   type Notice,
   uniqueNotices,
 } from "../../../base/diagnostics/notice.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { type Snapshot, sideOf } from "../../../review/changes/files/snapshot.ts";
 import { warnOfOtherRelease } from "../../../review/changes/other-release.ts";
-import { isSameResolved } from "../../../review/changes/stores.ts";
 import { concernsData } from "../../../review/guard/data-warnings.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";

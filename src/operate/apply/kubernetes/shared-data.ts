@@ -2,8 +2,9 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { isSameStore } from "../../../compiler/read/compare-stores.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
-import { isSameStore, shownStore } from "../../../review/changes/stores.ts";
+import { shownStore } from "../../../review/changes/stores.ts";
 import { reader as operatorReader } from "../../../review/readers/operator/reader.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";

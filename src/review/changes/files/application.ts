@@ -6,7 +6,7 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { currentText, isSameResolved } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { FoundChange } from "../kind.ts";
 import {
@@ -19,7 +19,6 @@ import type { Platform } from "../platform.ts";
 import { quoteObject } from "../sentences.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
-import { isSameResolved } from "../stores.ts";
 import { topic } from "../subject.ts";
 import { handWrittenAt } from "./folder.ts";
 import { compareWithPredecessor } from "./predecessor.ts";

@@ -6,12 +6,12 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { compareDockerHosts } from "../../../compiler/model/placement.ts";
+import { changedNames, isSameDisk } from "../../../compiler/read/compare-stores.ts";
 import { placeOf } from "../../../compiler/read/paths.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Disk, Store } from "../../../compiler/read/view.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { type ClusterView, type Comparison, checksData, comparisonOf } from "../pair.ts";
-import { changedNames, isSameDisk } from "../stores.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
 const notice = defineNotices({

@@ -2,8 +2,9 @@
  * Pairs each old deployment with the new one that takes its place, so that the two can be compared. Names are not
  * enough for that, because a cluster may have been renamed, moved to another folder or built for another target.
  */
+
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import { type ClusterView, comparisonOf, placeNames } from "../pair.ts";
-import { isSameResolved } from "../stores.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
 export type SnapshotPair =

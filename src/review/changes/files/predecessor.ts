@@ -7,13 +7,12 @@ import { defineNotices, message, type Notice } from "../../../base/diagnostics/n
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Load } from "../../../base/text/source.ts";
 import { applicationAbove } from "../../../compiler/project/search.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import { isSameResolved, resolvedOf } from "../../../compiler/read/value.ts";
 import { unreadReasonsOf, type View } from "../../../compiler/read/view.ts";
 import { isEmitted } from "../../../compiler/rules/view-queries.ts";
 import { compareViews } from "../compare.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Platform } from "../platform.ts";
-import { isSameResolved } from "../stores.ts";
 import { type Snapshot, sideOf } from "./snapshot.ts";
 
 const notice = defineNotices({

@@ -2,13 +2,15 @@
  * Finds hand-written deployments that, after a change, keep their objects in the same bucket and prefix. That happens
  * when a file is copied for a second cluster. Each Milvus would then delete the objects of the other.
  */
-import { resolvedOf } from "../../../compiler/read/value.ts";
+
+import { isSameStore } from "../../../compiler/read/compare-stores.ts";
+import { isSameResolved, resolvedOf } from "../../../compiler/read/value.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { acceptanceOf } from "../allow.ts";
 import { changeOf } from "../compare.ts";
 import type { Difference } from "../difference.ts";
 import { sharedData } from "../kinds/places.ts";
-import { isSameResolved, isSameStore, shownStore, withoutFileValues } from "../stores.ts";
+import { shownStore, withoutFileValues } from "../stores.ts";
 import { topic } from "../subject.ts";
 import { type Snapshot, sideOf, withoutFiles } from "./snapshot.ts";
 

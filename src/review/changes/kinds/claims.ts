@@ -6,11 +6,11 @@
 
 import { formatBytes, parseQuantity } from "../../../compiler/model/quantity.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import type { Mount, Workload } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
-import { isSameResolved } from "../stores.ts";
 import { partsNamed } from "../subject.ts";
 
 interface KeptClaim {

@@ -6,6 +6,8 @@
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
+import { changedNames, isSameDisk } from "../../../compiler/read/compare-stores.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import {
   type Disk,
   type Store,
@@ -18,7 +20,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { ignoresNewQueue, switchTarget } from "../procedures/queue-switch.ts";
 import { quoteObject, quoteSubjects } from "../sentences.ts";
-import { changedNames, contentsOf, isSameDisk, isSameResolved } from "../stores.ts";
+import { contentsOf } from "../stores.ts";
 import { allData, dataOf, labelOf, topic } from "../subject.ts";
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";

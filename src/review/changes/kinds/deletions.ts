@@ -6,13 +6,12 @@
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
 import { neverPruned } from "../../../compiler/emit/kubernetes/objects.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { isSameResolved, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { expirationKey } from "../harmless.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { about } from "../sentences.ts";
-import { isSameResolved } from "../stores.ts";
 import { partsNamed, titlesOf, topic } from "../subject.ts";
 
 const purgedBucket = defineChange({

@@ -5,7 +5,7 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import type { Value } from "../../../compiler/read/value.ts";
+import { isSameResolved, type Value } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
 import { printPath } from "../../../compiler/syntax/edit.ts";
 import { namesOf } from "../components.ts";
@@ -13,7 +13,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import { type Comparison, placeNames } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { quoteObject } from "../sentences.ts";
-import { contentsOf, isSameResolved, shownValue, withoutFileValues } from "../stores.ts";
+import { contentsOf, shownValue, withoutFileValues } from "../stores.ts";
 import { allData, topic } from "../subject.ts";
 import { variablesOf } from "../variables.ts";
 import { findDecidingVariables, unusedDisks } from "./data.ts";

@@ -7,6 +7,7 @@ import type { IrPath } from "../../../compiler/model/origins.ts";
 import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { listRequiredSecrets, withoutOptional } from "../../../compiler/read/kubernetes/objects.ts";
 import { textAt } from "../../../compiler/read/node.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import { settingOf, storeKinds, type View, type Workload } from "../../../compiler/read/view.ts";
 import type { ChartEdit } from "../chart/edits.ts";
 import { podOf, splitIntoParts } from "../chart/pods.ts";
@@ -14,7 +15,7 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { about } from "../sentences.ts";
-import { claimedBytes, isSameResolved } from "../stores.ts";
+import { claimedBytes } from "../stores.ts";
 import { partsNamed, topic } from "../subject.ts";
 
 const notice = defineNotices({

@@ -4,13 +4,12 @@ import { findKey } from "../../../compiler/catalog/configuration.ts";
 import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
-import { known } from "../../../compiler/read/value.ts";
+import { isSameResolved, known } from "../../../compiler/read/value.ts";
 import { type Store, storeOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { isReachable } from "../access/table.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
-import { isSameResolved } from "../stores.ts";
 import { partsNamed } from "../subject.ts";
 
 export const changedStoreLogin = defineChange({

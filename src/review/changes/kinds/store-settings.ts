@@ -3,13 +3,19 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { etcdOption } from "../../../compiler/read/cluster/commands.ts";
-import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import {
+  currentText,
+  isSameResolved,
+  known,
+  resolvedOf,
+  type Value,
+} from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { findRenames } from "../renames.ts";
 import { quoteObject } from "../sentences.ts";
-import { contentsOf, isSameResolved } from "../stores.ts";
+import { contentsOf } from "../stores.ts";
 import { topic } from "../subject.ts";
 
 interface StoreSetting {

@@ -1,7 +1,9 @@
 /** Says why a store will no longer find the data on one of its disks. */
+
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import type { Disk } from "../../../compiler/read/view.ts";
 import { quoteObject } from "../sentences.ts";
-import { isSameResolved, shownValue } from "../stores.ts";
+import { shownValue } from "../stores.ts";
 import { diskWord } from "./moves.ts";
 
 /** The backing of an external volume is unknown, so it doesn't count as different. */

@@ -17,6 +17,7 @@ import {
   lineNamed,
 } from "../../../compiler/catalog/version.ts";
 import { versionOf as versionOfImage } from "../../../compiler/read/cluster/cluster.ts";
+import { isDiskOff } from "../../../compiler/read/compare-stores.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Store, View, Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
@@ -24,7 +25,7 @@ import { canApply, upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";
-import { contentsOf, isDiskOff, isSameImage } from "../stores.ts";
+import { contentsOf, isSameImage } from "../stores.ts";
 import { allData, type ChangeSubject, partsNamed, topic } from "../subject.ts";
 
 export function versionOf({ milvus }: View): string | undefined {

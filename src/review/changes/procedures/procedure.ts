@@ -4,7 +4,7 @@
  * change in two, or to restore a backup into a new cluster.
  */
 
-import { currentText } from "../../../compiler/read/value.ts";
+import { currentText, isSameResolved } from "../../../compiler/read/value.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { unusedDisks } from "../kinds/data.ts";
@@ -13,7 +13,7 @@ import { type Comparison, checksData, overriddenProjectName } from "../pair.ts";
 import type { Platform, ProcedureObstacle } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
-import { isResized, isSameResolved, shownStore } from "../stores.ts";
+import { isResized, shownStore } from "../stores.ts";
 import { findOutsideEdit } from "./outside.ts";
 import { queueSwitch } from "./queue-switch.ts";
 

@@ -5,6 +5,7 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { parseQuantity } from "../../../compiler/model/quantity.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import type { Mount, Workload } from "../../../compiler/read/view.ts";
 import { canApply } from "../installers.ts";
 import type { Change } from "../kind.ts";
@@ -12,7 +13,6 @@ import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { buildCommand, type Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
-import { isSameResolved } from "../stores.ts";
 import { isOnlyAbout } from "../subject.ts";
 import { isStep, moveFor } from "./procedure.ts";
 

@@ -1,13 +1,14 @@
 /** How to stop a cluster that the new files no longer have, and how to delete its data. */
 
 import { applicationAbove } from "../../../compiler/project/search.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import type { Difference } from "../difference.ts";
 import { type Snapshot, sideOf } from "../files/snapshot.ts";
 import type { LoadPlatform } from "../platform.ts";
 import type { ReportedRemoval } from "../reported.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
-import { isSameResolved, shownStore } from "../stores.ts";
+import { shownStore } from "../stores.ts";
 
 /**
  * The commands that remove the old cluster, if it has left the files or its rename was accepted. In both cases it keeps

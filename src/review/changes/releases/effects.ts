@@ -19,13 +19,14 @@ import {
   type ToolObject,
 } from "../../../compiler/read/kubernetes/tool-object.ts";
 import { get, textAt } from "../../../compiler/read/node.ts";
+import { isSameResolved } from "../../../compiler/read/value.ts";
 import { changeOf } from "../compare.ts";
 import { type Change, ranks } from "../kind.ts";
 import { recreatedStore } from "../kinds/data.ts";
 import { unprotectedClaims } from "../kinds/deletions.ts";
 import { prunedClaim, reinstalledRelease, replacedObjects } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
-import { contentsOf, isSameResolved } from "../stores.ts";
+import { contentsOf } from "../stores.ts";
 import { dataOf, partsNamed, topic } from "../subject.ts";
 import {
   adviseAnnotation,

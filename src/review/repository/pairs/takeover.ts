@@ -6,7 +6,7 @@
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { namespaceOf } from "../../../compiler/model/target-settings.ts";
 import { hostOf } from "../../../compiler/read/cluster/stores.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
+import { currentText, isSameResolved, resolvedOf } from "../../../compiler/read/value.ts";
 import { storeOf, type View } from "../../../compiler/read/view.ts";
 import { worstRank } from "../../changes/compare.ts";
 import type { Difference } from "../../changes/difference.ts";
@@ -18,7 +18,6 @@ import {
   type YamlFolder,
 } from "../../changes/files/snapshot.ts";
 import { movedNeighbour } from "../../changes/kinds/neighbours.ts";
-import { isSameResolved } from "../../changes/stores.ts";
 import { labelOf } from "../../changes/subject.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";

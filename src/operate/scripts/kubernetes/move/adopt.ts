@@ -5,6 +5,7 @@
  */
 
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
+import { isSameResolved } from "../../../../compiler/read/value.ts";
 import type { Disk } from "../../../../compiler/read/view.ts";
 import type { Comparison, StoreChange } from "../../../../review/changes/pair.ts";
 import type {
@@ -14,7 +15,6 @@ import type {
 } from "../../../../review/changes/platform.ts";
 import { type Commands, indented, type Rebuild } from "../../../../review/changes/shell.ts";
 import type { Step } from "../../../../review/changes/step.ts";
-import { isSameResolved } from "../../../../review/changes/stores.ts";
 import { withoutContext } from "../workloads.ts";
 import { type StoreStatefulSet, storeStatefulSetOf, withEtcdRestoreFlags } from "./members.ts";
 import {

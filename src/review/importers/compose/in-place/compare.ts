@@ -1,10 +1,10 @@
 /** Compares the whole project before and after the edit, in one way to run it. */
 
 import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
-import { familyOf } from "../../../../compiler/catalog/products.ts";
 import { withRegistry } from "../../../../compiler/model/registry.ts";
 import { mayStartWithout } from "../../../../compiler/model/service-profiles.ts";
 import { serverCredential } from "../../../../compiler/read/cluster/object-servers.ts";
+import { compareStores, type StoreDifference } from "../../../../compiler/read/compare-stores.ts";
 import { isSameTree } from "../../../../compiler/read/includes.ts";
 import {
   entriesAt,
@@ -15,7 +15,7 @@ import {
   type YamlNode,
 } from "../../../../compiler/read/node.ts";
 import { currentText, resolvedOf, variableNamesOf } from "../../../../compiler/read/value.ts";
-import { type Store, settingOf, type View, type Workload } from "../../../../compiler/read/view.ts";
+import { settingOf, type View, type Workload } from "../../../../compiler/read/view.ts";
 import { composeProblems } from "../../../../compiler/rules/keys/compose-problems.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import { commandParts, etcdVariable } from "../../../import/options.ts";
@@ -24,7 +24,7 @@ import { isTrue } from "../../../import/statements/values.ts";
 import { profileNamesOf } from "../profiles.ts";
 import { viaScript } from "./obstacles.ts";
 
-export interface Comparison {
+export interface ProjectEdit {
   readonly old: View;
   readonly now: View;
   /** The names of the services that move into the emitted file. */
@@ -45,33 +45,17 @@ function movedServices({
   old,
   now,
   replaced,
-}: Comparison): readonly (readonly [Workload, Workload])[] {
+}: ProjectEdit): readonly (readonly [Workload, Workload])[] {
   return replaced.flatMap((name) => {
     const [was, is] = [old, now].map((view) => findService(view, name));
     return was && is ? [[was, is] as const] : [];
   });
 }
 
-export function changedStores({ old, now }: Comparison): Obstacle[] {
-  const locationOf = ({ product, placement, addresses, names, disks }: Store): string => {
-    const paths = disks.map(({ source, below }) =>
-      `${currentText(source)}/${below}`.replace(/\/$/, ""),
-    );
-    const hosts = placement === "external" ? addresses.map(currentText) : [];
-    const prefixes = Object.values(names).map(currentText);
-    const devices = [...new Set(disks.map(({ backing }) => backing))];
-    return JSON.stringify([
-      familyOf(product),
-      hosts,
-      devices,
-      prefixes.sort(),
-      [...new Set(paths)].sort(),
-    ]);
-  };
-
+export function changedStores({ old, now }: ProjectEdit): Obstacle[] {
   return old.stores.flatMap((store, index) => {
     const successor = now.stores[index];
-    if (successor !== undefined && locationOf(store) === locationOf(successor)) return [];
+    if (successor && compareStores(store, successor, old, now).every(keepsLocation)) return [];
 
     const [disk] = store.disks;
     const [variable] = currentText(disk?.source).startsWith(".")
@@ -89,7 +73,12 @@ export function changedStores({ old, now }: Comparison): Obstacle[] {
   });
 }
 
-export function changedLogins(comparison: Comparison): Obstacle[] {
+/** An import must change nothing, so even another spelling of an address is an obstacle. */
+function keepsLocation(difference: StoreDifference): boolean {
+  return difference.kind === "members" || (difference.kind === "product" && difference.isFork);
+}
+
+export function changedLogins(comparison: ProjectEdit): Obstacle[] {
   const { old, now } = comparison;
   const parts = ["user", "password"] as const;
 
@@ -154,7 +143,7 @@ export interface InterfaceChange extends Obstacle {
   readonly count: number;
 }
 
-export function changedInterfaces(comparison: Comparison): InterfaceChange[] {
+export function changedInterfaces(comparison: ProjectEdit): InterfaceChange[] {
   return movedServices(comparison).flatMap(([old, now]) =>
     Object.entries(interfaceFields).flatMap(([field, listValues]) => {
       const [was, is] = [listValues(old), listValues(now)];
@@ -175,7 +164,7 @@ export function changedInterfaces(comparison: Comparison): InterfaceChange[] {
 }
 
 /** Each service that stays in its file must keep its fields, and the volumes and networks that they name. */
-export function changedServices({ old, now, replaced, obsolete }: Comparison): Obstacle[] {
+export function changedServices({ old, now, replaced, obsolete }: ProjectEdit): Obstacle[] {
   const placesOf = ({ mounts, networks }: Workload): string =>
     JSON.stringify([
       mounts.map(({ source, backing, isExternal }) => [currentText(source), backing, isExternal]),
@@ -202,7 +191,7 @@ export function changedServices({ old, now, replaced, obsolete }: Comparison): O
 }
 
 /** Compose would recreate such a network, or could no longer create it after `down`. */
-export function changedNetworks({ old, now }: Comparison): Obstacle[] {
+export function changedNetworks({ old, now }: ProjectEdit): Obstacle[] {
   const networksOf = (view: View) => servicesOf(view).flatMap(({ networks }) => networks);
   const optionsOf = ({ root }: View, key: string): YamlNode => {
     const fields = entriesAt(root, "networks", key);
@@ -227,7 +216,7 @@ export function changedNetworks({ old, now }: Comparison): Obstacle[] {
 }
 
 /** Returns what Compose or etcd would newly refuse, because a further file does not suit the emitted services. */
-export function newErrors({ old, now }: Comparison): Obstacle[] {
+export function newErrors({ old, now }: ProjectEdit): Obstacle[] {
   const earlier = errorsOf(old).map(({ what }) => what);
   return errorsOf(now).filter(({ what }) => !earlier.includes(what));
 }

@@ -18,13 +18,13 @@ import {
 } from "../../../import/ledger.ts";
 import { entriesOf } from "../entries.ts";
 import {
-  type Comparison,
   changedInterfaces,
   changedLogins,
   changedNetworks,
   changedServices,
   changedStores,
   newErrors,
+  type ProjectEdit,
 } from "./compare.ts";
 import { viaScript } from "./obstacles.ts";
 import { folderOf, ProjectTree, parse, type Way } from "./tree.ts";
@@ -41,9 +41,9 @@ interface Proof {
 interface Trial {
   readonly request: EditRequest;
   /** The importer's own way, whose differences are in the report. */
-  readonly reported: Comparison;
+  readonly reported: ProjectEdit;
   readonly oldTree: ProjectTree;
-  compare(way: Way): Comparison | undefined;
+  compare(way: Way): ProjectEdit | undefined;
 }
 
 export function proveEdit(request: EditRequest, written: readonly EditedFile[]): Proof {
@@ -53,7 +53,7 @@ export function proveEdit(request: EditRequest, written: readonly EditedFile[]):
   const newTree = new ProjectTree(files, { ...given, scripts: undefined }, written);
   const replaced = replacedWorkloads(before, after).map(({ name }) => name);
   const obsolete = obsoleteJobs(before, after).map(({ name }) => name);
-  const compare = (way: Way): Comparison | undefined => {
+  const compare = (way: Way): ProjectEdit | undefined => {
     const old = oldTree.read(way);
     const now = newTree.read({ ...way, env: withPasswords(way.env, assignments) });
     return old && now && { old, now, replaced, obsolete };
@@ -141,7 +141,7 @@ function proveFileSet({ files: paths, isUnlikely }: FileSet, trial: Trial): read
 
 /** The last checks do not depend on variables or on the project's name, so one way is enough for them. */
 function findDifferences(
-  comparison: Comparison,
+  comparison: ProjectEdit,
   isOwn: boolean,
   { request, reported }: Trial,
 ): readonly Obstacle[] {
@@ -167,8 +167,8 @@ function findDifferences(
 }
 
 /** Returns the values of a further file that lose against the emitted one, such as a key against a variable. */
-function overruledValues(comparison: Comparison, reported: Comparison): Obstacle[] {
-  const listLosses = ({ old, now }: Comparison): readonly Difference[] =>
+function overruledValues(comparison: ProjectEdit, reported: ProjectEdit): Obstacle[] {
+  const listLosses = ({ old, now }: ProjectEdit): readonly Difference[] =>
     compareEntries(old, now, (view, service) =>
       service ? [...commonEntries(view, service), ...entriesOf(view, service)] : [],
     ).filter(({ before }) => before?.value.at !== undefined && before.covered === undefined);
