@@ -42,7 +42,7 @@ export function readProjectRun(lock: Inspected | undefined): LockRun {
 
 /** Returns the run in the data of a lock on Kubernetes. */
 export function readNamespaceRun(data: Readonly<Record<string, string>> = {}): LockRun {
-  // A pasted plan of milvusc 0.9 goes on after the process that has taken its lock.
+  // A script that the user started can leave work running, such as the Job of a restore, when its process ends.
   const namesItsProcess = data.finish?.startsWith(finish) === true;
   const [holder, processId] = (namesItsProcess && data.holder?.split(", process ")) || [];
   return { id: data.run || undefined, holder, processId: Number(processId) };

@@ -1,10 +1,12 @@
 /** What the procedures for Compose share: services, their mounts, and variables for the shell. */
 
-import { shellWord } from "../../../base/text/shell.ts";
+import { composeCommand } from "../../../base/text/compose.ts";
+import { shellWord, toolText } from "../../../base/text/shell.ts";
 import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { get } from "../../../compiler/read/node.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
+import { currentText } from "../../../compiler/read/value.ts";
 import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
@@ -129,4 +131,11 @@ export function isDataCheck({ name }: Workload): boolean {
 
 export function dataCheckOf({ workloads }: View): string | undefined {
   return workloads.find((one) => isDataCheck(one) && !one.name.includes("watch"))?.name;
+}
+
+/** With `-p` and no file, Compose also finds the containers of services that the file no longer has. */
+export function removeCommand({ place, context }: View, workloads: readonly Workload[]): string {
+  const names = workloads.map(({ name }) => shellWord(name)).join(" ");
+  const tool = toolText("docker", context);
+  return `${composeCommand({ tool, project: currentText(place.project) })} rm -sf ${names}`;
 }

@@ -1,10 +1,9 @@
 /** The commands that operate a Compose project. */
 
-import { composeCommand } from "../../../base/text/compose.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { currentText, type Value } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { toolText } from "../../../base/text/shell.ts";
+import type { Value } from "../../../compiler/read/value.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Leftover, Platform } from "../../../review/changes/platform.ts";
 import {
@@ -21,9 +20,11 @@ import {
   isDataCheck,
   nameVariables,
   ownServices,
+  removeCommand,
   removeServices,
   up,
 } from "./docker.ts";
+import { oldDataCheck } from "./migrations/separate-data-check.ts";
 import { move } from "./move.ts";
 import { addTo, remove } from "./project.ts";
 import { reclaim } from "./reclaim.ts";
@@ -70,26 +71,6 @@ export const platform: Platform = {
   upgrade,
 };
 
-/**
- * Up to milvusc 0.3, `up` started the data check in containers of its own. The service `data-check` is still in the
- * file, so its old container is no orphan. It has a profile now, so `down` does not remove that container either.
- */
-function oldDataCheck(before: View, after: View): readonly Leftover[] {
-  const started = ({ workloads }: View) =>
-    workloads.filter((one) => isDataCheck(one) && one.count > 0);
-  const old = started(before);
-  if (old.length === 0 || started(after).length > 0) return [];
-  const help =
-    "`--remove-orphans` doesn't remove that container, and `down -v` can't delete the volumes that it mounts.";
-  return [
-    {
-      what: "the old container that ran milvusc's startup data check",
-      command: removeCommand(after, old),
-      help,
-    },
-  ];
-}
-
 /** Compose takes a service with another `service-name` for a new one, and leaves the old one running. */
 function oldNames(before: View, after: View): readonly Leftover[] {
   const renamed = findRenames(before, after)
@@ -102,13 +83,6 @@ function oldNames(before: View, after: View): readonly Leftover[] {
     "Do that before `docker compose up`, or two servers will write to the same disk. `milvusc " +
     "apply` does it automatically.";
   return [{ what, command: removeCommand(after, renamed), help }];
-}
-
-/** With `-p` and no file, Compose also finds the containers of services that the file no longer has. */
-function removeCommand({ place, context }: View, workloads: readonly Workload[]): string {
-  const names = workloads.map(({ name }) => shellWord(name)).join(" ");
-  const tool = toolText("docker", context);
-  return `${composeCommand({ tool, project: currentText(place.project) })} rm -sf ${names}`;
 }
 
 function argumentFor(value: Value): string {

@@ -49,7 +49,7 @@ test.each([
 test.each([
   ["a living apply", "milvusc apply", living, false],
   ["a killed apply", "milvusc apply --move", dead, true],
-  ["a pasted plan, which outlives its process", "run the plan again", dead, false],
+  ["a restore, whose Job outlives its process", "sh restore.sh nightly", dead, false],
 ])("on Kubernetes, whether the lock of %s may be taken", (_, finish, processId, expected) => {
   const run = readNamespaceRun({
     run: "0badf00d",

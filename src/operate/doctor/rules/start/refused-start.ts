@@ -1,4 +1,4 @@
-import { isUnwell, type Member, milvusOf } from "../../../cluster/system.ts";
+import { type Member, milvusOf } from "../../../cluster/system.ts";
 import {
   dataCheckPrefix,
   explainVerdict,
@@ -7,6 +7,7 @@ import {
 } from "../../evidence/data-check.ts";
 import { stateOf } from "../../evidence/evidence.ts";
 import { describeUnsyncedObjects } from "../../evidence/power-cut.ts";
+import { findFailedCheckContainer } from "../../migrations/separate-data-check.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
@@ -50,11 +51,7 @@ export const refusedStart = defineSystemRule({
     const [found] = milvusOf(system)
       .flatMap((member) => refusalOf(member) ?? [])
       .sort((one, other) => other.entry.last - one.entry.last);
-    // In the output of 0.3, the check is a container of its own, and its lines have no mark.
-    const task = system.members.find(
-      (one) => isUnwell(one) && (one.pod?.container ?? one.service) === "data-check",
-    );
-    const member = found?.member ?? task;
+    const member = found?.member ?? findFailedCheckContainer(system);
     if (member === undefined) return;
     const lines = found?.lines ?? member.lastLines ?? [];
     const cause = found ? explainVerdict(found) : "";
