@@ -25,12 +25,23 @@ const effects: Readonly<Record<Rank, string>> = {
   data: "this change puts data at risk",
 };
 
+const uncertainEffects: typeof effects = {
+  ...effects,
+  restart: "this change may cause a rolling restart",
+  outage: "this change may cause an outage",
+};
+
 const sectionTitles: Readonly<Record<Rank, string>> = {
   nothing: "Changes without an effect:",
   restart: "Changes applied with a rolling restart:",
   outage: "Changes that will cause an outage:",
   refused: "Changes that can't be applied as they are:",
   data: "Changes that put data at risk:",
+};
+
+const uncertainSectionTitles: typeof sectionTitles = {
+  ...sectionTitles,
+  outage: "Changes that may cause an outage:",
 };
 
 export const accessSectionTitle = "Changes that open access:";
@@ -53,10 +64,9 @@ function interruptsNothing(rank: Rank, changes: readonly Change[]): boolean {
   return rank === "restart" && !changes.some((one) => one.rank === rank && one.replacesContainers);
 }
 
-/** Turns "will cause" into "may cause" if the rank only comes from changes with an unknown effect. */
-function hedged(title: string, rank: Rank, changes: readonly Change[]): string {
-  const isUncertain = changes.filter((one) => one.rank === rank).every(hasUnknownEffect);
-  return isUncertain ? title.replace("will cause", "may cause") : title;
+/** Whether the rank only comes from changes with an unknown effect. */
+function isUncertain(rank: Rank, changes: readonly Change[]): boolean {
+  return changes.filter((one) => one.rank === rank).every(hasUnknownEffect);
 }
 
 /** Returns the short label for those of the changes that have this rank. */
@@ -66,9 +76,8 @@ export function nameRank(rank: Rank, changes: readonly Change[]): string {
 
 /** Returns the title above those of the changes that have this rank. */
 export function nameSection(rank: Rank, changes: readonly Change[]): string {
-  return interruptsNothing(rank, changes)
-    ? "Changes that won't interrupt Milvus:"
-    : hedged(sectionTitles[rank], rank, changes);
+  if (interruptsNothing(rank, changes)) return "Changes that won't interrupt Milvus:";
+  return (isUncertain(rank, changes) ? uncertainSectionTitles : sectionTitles)[rank];
 }
 
 /** Adds to a short label that one of the changes opens access, if one does. */
@@ -83,10 +92,8 @@ export function headlineOf({ note, rank, changes }: Difference): string {
   if (note === undefined && interruptsNothing(rank, changes))
     return `this change won't interrupt Milvus${opensAccess ? ", but it widens access to the cluster" : ""}`;
 
-  const headline =
-    note === newClusterNote
-      ? "this is a new cluster"
-      : (note ?? hedged(effects[rank], rank, changes));
+  const effect = (isUncertain(rank, changes) ? uncertainEffects : effects)[rank];
+  const headline = note === newClusterNote ? "this is a new cluster" : (note ?? effect);
   return opensAccess ? `${headline}, and it widens access to the cluster` : headline;
 }
 

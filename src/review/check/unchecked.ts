@@ -94,7 +94,10 @@ function chartNote(chart: string, group: readonly LintResult[], cause: Diagnosti
 function folderNote(group: readonly LintResult[], cause: Diagnostic): Diagnostic {
   const more = group.length - 1;
   const what = more > 0 ? `this file and ${more} more in the same folder were` : undefined;
-  const why = more > 0 ? "they are templates" : cause.message.replace(/^(?:this|the) file/, "it");
+  const why =
+    more > 0
+      ? "they are templates"
+      : `it is a template, and \`${cause.params?.mark}\` hasn't been filled in`;
   return uncheckedNote({ why, at: cause.primary, help: cause.help }, what);
 }
 
