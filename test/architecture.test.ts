@@ -17,8 +17,10 @@ const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
 const podFields = "grammar/pod-fields.ts";
 const keywordTypes = ["grammar/entry.ts", "grammar/vocabulary.ts"];
 const corrections = "src/compiler/catalog/milvus/corrections.ts";
+const publicValues = "src/compiler/catalog/public-values.ts";
 const reading = [
   ...base,
+  publicValues,
   "src/compiler/survival/members.ts",
   "src/compiler/catalog",
   "src/compiler/read",
@@ -32,7 +34,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/base/text": { modules: [], packages: ["diff"] },
   "src/base/diagnostics": { modules: ["src/base/text"], packages: ["get-east-asian-width"] },
   "src/compiler/syntax": {
-    modules: ["src/base/text", "src/base/diagnostics", "grammar"],
+    modules: ["src/base/text", "src/base/diagnostics", "grammar", publicValues],
     packages: ["chevrotain"],
   },
   "src/compiler/model": {
@@ -40,6 +42,7 @@ const modules: Readonly<Record<string, Allowed>> = {
     packages: ["zod/mini"],
   },
   "src/compiler/catalog": { modules: ["src/base/text", "src/compiler/model"] },
+  [publicValues]: { modules: [...base, "src/compiler/catalog"] },
   "src/compiler/catalog/charts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
   "src/compiler/catalog/outbound.ts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
   "src/compiler/catalog/listeners.ts": {
@@ -47,6 +50,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/compiler/bind": {
     modules: [
+      publicValues,
       "src/base/text",
       "src/base/diagnostics",
       "src/compiler/syntax",
@@ -79,6 +83,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/compiler/rules/order/stages.ts": { modules: base },
   "src/compiler/graph": {
     modules: [
+      publicValues,
       ...base,
       "src/compiler/catalog",
       "src/compiler/survival",
@@ -86,7 +91,7 @@ const modules: Readonly<Record<string, Allowed>> = {
     ],
   },
   "src/compiler/read": {
-    modules: [...base, "src/compiler/catalog", "src/compiler/catalog/charts"],
+    modules: [...base, publicValues, "src/compiler/catalog", "src/compiler/catalog/charts"],
     packages: ["yaml"],
   },
   "src/compiler/read/find": { modules: [...reading, "src/compiler/catalog/charts/assumed.ts"] },
@@ -236,6 +241,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "targets/all.ts": { modules: ["*"] },
   "src/editor": {
     modules: [
+      publicValues,
       "src/base/text",
       "src/base/diagnostics",
       "src/compiler/syntax",

@@ -24,7 +24,7 @@ export interface ClusterSummary {
 
 /** Returns whether the text contains a password or another secret, even in a comment or an invalid statement. */
 export function hasSecret({ file }: Analysis): boolean {
-  return secretsOf(asProgram(file)).ranges.length > 0;
+  return secretsOf(asProgram(file)).ranges.some(({ kind }) => kind !== "unknown");
 }
 
 /** All clusters that can be shown, in the order of the program. */

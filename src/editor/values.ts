@@ -1,10 +1,11 @@
 /** Lists the values of a deployment under their names in the language, with their paths in the IR. */
 
-import { hideSecrets, hideValue } from "../base/diagnostics/secrets/hide.ts";
+import { hideSecrets } from "../base/diagnostics/secrets/hide.ts";
 import { once } from "../base/text/once.ts";
 import { findKey } from "../compiler/catalog/configuration.ts";
 import { activeManagementSwitch } from "../compiler/catalog/keys/management.ts";
 import { groupKeys, withoutGroup } from "../compiler/catalog/milvus/groups.ts";
+import { hideSetting } from "../compiler/catalog/public-values.ts";
 import { valuesOf } from "../compiler/catalog/sizing/copies.ts";
 import { formatGib } from "../compiler/catalog/sizing/footprint.ts";
 import { type Load, loadOf } from "../compiler/catalog/sizing/load.ts";
@@ -213,7 +214,7 @@ export function componentValues(component: Component, deployment: Deployment): N
     ...component.variables.map((variable) =>
       row(
         `variables.${variable.name}`,
-        quotedTemplate(hideValue(variable.name, variable.value) as Template),
+        quotedTemplate(hideSetting(variable.name, variable.value) as Template),
         "variables",
         variable.name,
       ),
@@ -239,7 +240,7 @@ function configurationValues(deployment: Deployment, key: string): NamedValue[] 
     (setting): NamedValue => ({
       name: `config.${setting.key}`,
       path: ["configuration", setting.key],
-      text: JSON.stringify(hideValue(setting.key, setting.value)),
+      text: JSON.stringify(hideSetting(setting.key, setting.value)),
     }),
   );
   const below = named.filter(

@@ -10,15 +10,17 @@ import {
 /** Beyond this many edits, a minimal diff takes too long, so the whole text is shown as replaced. */
 const editLimit = 400;
 
-/** Returns "" for equal texts. */
+/** Returns "" for equal texts. `mask` hides parts of each text without moving its lines, and after the comparison. */
 export function unifiedDifference(
   before: string,
   after: string,
   beforeName: string,
   afterName: string,
+  mask = (text: string): string => text,
 ): string {
+  const difference = exactDifference(before, after, beforeName, afterName, mask);
   // Print carriage returns as `\r`, so that a change of line endings is visible.
-  return exactDifference(before, after, beforeName, afterName).replace(/^([-+].*)\r$/gm, "$1\\r");
+  return difference.replace(/^([-+].*)\r$/gm, "$1\\r");
 }
 
 export function patchForGit(before: string, after: string, path: string): string {
@@ -30,6 +32,7 @@ function exactDifference(
   after: string,
   beforeName: string,
   afterName: string,
+  mask?: (text: string) => string,
 ): string {
   if (before === after) return "";
   const isChange = before !== "" && after !== "";
@@ -40,7 +43,28 @@ function exactDifference(
       structuredPatch(beforeName, afterName, before, ""),
       structuredPatch(beforeName, afterName, "", after),
     );
-  return formatPatch(patch, FILE_HEADERS_ONLY);
+  return formatPatch(
+    mask ? withLinesOf(patch, mask(before), mask(after)) : patch,
+    FILE_HEADERS_ONLY,
+  );
+}
+
+function withLinesOf(patch: StructuredPatch, before: string, after: string): StructuredPatch {
+  const [oldLines, newLines] = [before.split("\n"), after.split("\n")];
+  const hunks = patch.hunks.map((hunk) => {
+    let [oldIndex, newIndex] = [hunk.oldStart - 1, hunk.newStart - 1];
+    const lines = hunk.lines.map((line) => {
+      const [mark] = line;
+      // The other mark starts the remark about a missing line break.
+      if (mark !== "-" && mark !== "+" && mark !== " ") return line;
+      const text = mark === "-" ? oldLines[oldIndex] : newLines[newIndex];
+      if (mark !== "+") oldIndex += 1;
+      if (mark !== "-") newIndex += 1;
+      return `${mark}${text}`;
+    });
+    return { ...hunk, lines };
+  });
+  return { ...patch, hunks };
 }
 
 /** Returns the lines of two short texts once, with `-` or `+` before those that only one has. */

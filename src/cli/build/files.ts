@@ -66,7 +66,7 @@ export function showDifferences(
       isNone ? "/dev/null" : name,
     ) as [string, string];
     const shown = (text: string): string => withStars({ name, text });
-    host.writeOutput(unifiedDifference(shown(before), shown(after), old, current));
+    host.writeOutput(unifiedDifference(before, after, old, current, shown));
   }
 
   if (changes.length > 0)

@@ -1,9 +1,8 @@
 /** Two clusters side by side: sizes, failures, ports, versions and configuration. */
 
-import { hideValue } from "../../base/diagnostics/secrets/hide.ts";
-import { kindToHide } from "../../base/diagnostics/secrets/names.ts";
 import { compareText } from "../../base/text/lists.ts";
 import { releaseOf } from "../catalog/images.ts";
+import { hideSetting } from "../catalog/public-values.ts";
 import { type SpareBuilders, spareBuildersOf } from "../catalog/sizing/builders.ts";
 import { defaultShape, type Shape, vectorsThatFit } from "../catalog/sizing/capacity.ts";
 import { indexKindOf } from "../catalog/sizing/indexes.ts";
@@ -127,11 +126,7 @@ function differentKeys(one: Deployment, other: Deployment): Comparison["configur
     const [left, right] = [first?.get(key), second?.get(key)];
     if (textOfValue(left) === textOfValue(right)) return [];
     const shown = (value: unknown) =>
-      value === undefined
-        ? value
-        : kindToHide(key)
-          ? "(secret)"
-          : textOfValue(hideValue(key, value));
+      value === undefined ? value : textOfValue(hideSetting(key, value));
     return [{ key, values: [shown(left), shown(right)] as const }];
   });
 }

@@ -7,10 +7,10 @@ import {
   textOfSpan,
 } from "../../base/text/source.ts";
 import { leavesOf, type YamlNode } from "./node.ts";
-import { parseYaml, YamlProblem } from "./yaml.ts";
+import { asSettings, parseYaml, YamlProblem } from "./yaml.ts";
 
 export const readYamlKeys: FileKeysReader = once((source: SourceFile) => {
-  const file = parseYaml(source, "1.1");
+  const file = parseYaml(asSettings(source), "1.1");
   if (file instanceof YamlProblem) return { problem: file.message, at: file.at.start };
   const [repeated] = file.repeatedKeys;
   if (repeated !== undefined)

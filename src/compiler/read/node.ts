@@ -25,6 +25,14 @@ export interface YamlFile {
   readonly hides?: Span;
 }
 
+/** `values` counts what aliases repeat. A long text counts once for every 100 characters. */
+export const limits = {
+  characters: 2_000_000,
+  tokens: 400_000,
+  depth: 100,
+  values: 200_000,
+} as const;
+
 export type Entry = readonly [key: string, node: YamlNode];
 
 export function mapNode(entries: Iterable<Entry>, at: Span, keyAt?: Span): YamlNode {

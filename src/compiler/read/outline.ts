@@ -4,8 +4,7 @@
  */
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { blank, blankCodeComments } from "./code-comments.ts";
-import { listNode, mapNode, type YamlNode } from "./node.ts";
-import { limits } from "./yaml.ts";
+import { limits, listNode, mapNode, type YamlNode } from "./node.ts";
 
 /** The marks of Go templates, Jinja, ERB, Terraform and shells. */
 export const templateMarks =

@@ -22,16 +22,14 @@ import { once } from "../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { pasteHelp, readCodes, startScriptIn } from "./diagnostics.ts";
 import { isTolerated, lenient } from "./go-yaml.ts";
-import { listNode, mapNode, type YamlFile, type YamlNode } from "./node.ts";
-import { type NamedValue, namedValuesIn, secretsAmong } from "./secrets.ts";
-
-/** `values` counts what aliases repeat. A long text counts once for every 100 characters. */
-export const limits = {
-  characters: 2_000_000,
-  tokens: 400_000,
-  depth: 100,
-  values: 200_000,
-} as const;
+import { limits, listNode, mapNode, type YamlFile, type YamlNode } from "./node.ts";
+import {
+  isUnknownValue,
+  type NamedValue,
+  namedValuesIn,
+  secretsAmong,
+  settingValuesIn,
+} from "./secrets.ts";
 
 export class YamlProblem extends Error {
   readonly code: keyof typeof readCodes;
@@ -65,16 +63,37 @@ export function asYaml(source: SourceFile): SourceFile {
   return source;
 }
 
+/** Like `asYaml`, for a file that has only keys of Milvus. */
+export function asSettings(source: SourceFile): SourceFile {
+  readSecretsWith(asYaml(source), unknownInSettings);
+  return source;
+}
+
 function secretsInYaml(source: SourceFile): readonly SecretRange[] {
-  return secretsAmong(listNamedValues(source), source);
+  const isSettings = /(?:^|[\\/])user\.yaml$/.test(source.name);
+  return [...secretsAmong(listNamedValues(source), source), ...unknownIn(source, isSettings)];
+}
+
+function unknownInSettings(source: SourceFile): readonly SecretRange[] {
+  return unknownIn(source, true);
+}
+
+function unknownIn(source: SourceFile, isSettings: boolean): readonly SecretRange[] {
+  const values = settingValuesIn(source, documentsOrNone, isSettings).filter(isUnknownValue);
+  return secretsAmong(
+    values.map((value) => ({ ...value, kind: "unknown" })),
+    source,
+  );
 }
 
 /** Returns the values of a file that their names or places make secrets. */
 export function listNamedValues(source: SourceFile): readonly NamedValue[] {
-  return namedValuesIn(source, (part) => {
-    const file = parsedOnce(part);
-    return file instanceof YamlProblem ? [] : file.documents;
-  });
+  return namedValuesIn(source, documentsOrNone);
+}
+
+function documentsOrNone(source: SourceFile): readonly YamlNode[] | undefined {
+  const file = parsedOnce(source);
+  return file instanceof YamlProblem ? undefined : file.documents;
 }
 
 function parsed(source: SourceFile, version: "1.1" | "1.2"): YamlFile | YamlProblem {

@@ -1,6 +1,6 @@
 /**
  * Finds the secrets of a program: the values of the settings that the vocabulary calls secret, and those of keys and
- * variables with a secret's name. It reads tokens, because the tree lacks what an invalid statement has too much.
+ * variables that aren't known to be public. It reads tokens, because the tree lacks what an invalid statement has too much.
  */
 import type { IToken } from "chevrotain";
 import type { Entries, Entry } from "../../../grammar/entry.ts";
@@ -12,6 +12,7 @@ import { type SecretRange, secretParts } from "../../base/diagnostics/secrets/ra
 import { editDistance } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import { isKnownSetting, isSettingSection } from "../catalog/public-values.ts";
 import { lex } from "./lex.ts";
 import { closes, endOf, isBelow, opens } from "./tokens.ts";
 
@@ -47,7 +48,10 @@ export function asProgram(source: SourceFile): SourceFile {
 
 function secretsInProgram(source: SourceFile): readonly SecretRange[] {
   const { significant, comments } = lex(source).value;
-  const inCode = splitStatements(significant).flatMap((words) => secretsIn(source.text, words));
+  const inCode = splitStatements(significant).flatMap((statement) => [
+    ...secretsIn(source.text, statement.words),
+    ...unknownValuesIn(source.text, statement),
+  ]);
   return [...inCode, ...comments.flatMap(secretsInComment)];
 }
 
@@ -56,18 +60,107 @@ function secretsInComment({ image, startOffset }: IToken): readonly SecretRange[
   if (!image.includes('"')) return [];
   const text = image.replace(/^\/[/*]+/, (mark) => " ".repeat(mark.length));
   return splitStatements(lex({ name: "comment", text }).value.significant)
-    .flatMap((words) => secretsIn(text, words, true))
+    .flatMap(({ words }) => {
+      const [name, value] = words;
+      const isSetting = name && value && isQuoted(value) && /\w[._]\w/.test(name.image);
+      return [
+        ...secretsIn(text, words, true),
+        ...(isSetting ? unknownAmong(text, name.image, [value]) : []),
+      ];
+    })
     .map((range) => ({ ...range, start: startOffset + range.start, end: startOffset + range.end }));
 }
 
-function splitStatements(tokens: readonly IToken[]): readonly (readonly IToken[])[] {
-  const all: IToken[][] = [[]];
+interface Statement {
+  readonly words: IToken[];
+  /** It is in a block of variables or keys. */
+  readonly isSetting: boolean;
+}
+
+/** The statements that have variables or keys, and what people write instead. */
+const settingKeyword = /^(?:variables?|config|env|environment)$/;
+
+function opensSettings({ words }: Statement): boolean {
+  return settingKeyword.test(words[0]?.image ?? "") || words.at(-1)?.image === "variables";
+}
+
+function splitStatements(tokens: readonly IToken[]): readonly Statement[] {
+  let statement: Statement = { words: [], isSetting: false };
+  const all = [statement];
+  const blocks: boolean[] = [];
+
   for (const [index, token] of tokens.entries()) {
+    if (opens(token)) blocks.push(opensSettings(statement) || statement.isSetting);
+    if (closes(token)) blocks.pop();
+
     const isEnd = token.tokenType === Semicolon || opens(token) || closes(token);
-    if (isEnd || startsStatement(token, tokens[index - 1], tokens[index + 1])) all.push([]);
-    if (!isEnd && ![Bracket, Comma, Sign].includes(token.tokenType)) all.at(-1)?.push(token);
+    if (isEnd || startsStatement(token, tokens[index - 1], tokens[index + 1])) {
+      statement = { words: [], isSetting: blocks.at(-1) ?? false };
+      all.push(statement);
+    }
+    if (!isEnd && ![Bracket, Comma, Sign].includes(token.tokenType)) statement.words.push(token);
   }
   return all;
+}
+
+/** Returns the values of a variable, a key or a `set` whose name isn't known to be public. */
+function unknownValuesIn(text: string, { words, isSetting }: Statement): readonly SecretRange[] {
+  const [keyword, ...rest] = words;
+  if (keyword?.image === "set" && !isSetting) return unknownOverrides(text, rest);
+
+  // Without braces, the statement is invalid, and a diagnostic quotes it.
+  const isWithoutBraces = settingKeyword.test(keyword?.image ?? "");
+  const [name, ...values] = isSetting ? words : isWithoutBraces ? rest : [];
+  if (name === undefined || name.image === "file") return [];
+
+  // After a missing brace, ordinary statements seem to be in the block.
+  if (kindsByKeyword(statements).has(name.image) && !values.some(isQuoted)) return [];
+
+  const [, variable, value] = /^([\w.]+)=(.+)/.exec(contentOf(name)) ?? [];
+  if (variable === undefined || value === undefined)
+    return unknownAmong(text, contentOf(name).replace(/[:=]$/, ""), values);
+
+  // `NAME=value` is a single token.
+  const start = name.startOffset + name.image.indexOf("=") + 1;
+  const own = isKnownSetting(variable, value)
+    ? []
+    : secretParts(text, { start, end: endOf(name) }, "unknown");
+  return [...own, ...unknownAmong(text, variable, values)];
+}
+
+/** `set` can reach a key of Milvus, or give a whole list of variables as YAML. */
+function unknownOverrides(
+  text: string,
+  [key, ...values]: readonly IToken[],
+): readonly SecretRange[] {
+  const path = key
+    ? contentOf(key)
+        .replace(/\[?\w+\.yaml\]?/, ".config")
+        .split(/[.[\]]+/)
+    : [];
+  const section = path.findIndex(isSettingSection);
+  if (section === -1) return [];
+  const quoted = values.filter((value) => value.image !== "lines");
+  return unknownAmong(text, path.slice(section + 1).join("."), quoted);
+}
+
+function unknownAmong(
+  text: string,
+  name: string,
+  values: readonly IToken[],
+): readonly SecretRange[] {
+  const [first] = values;
+  if (first === undefined || first.image === "secret" || first.image === "file") return [];
+
+  return values
+    .slice(first.image === "env" ? 2 : 0)
+    .filter((value) => !isKnownSetting(name, contentOf(value)))
+    .filter((value) => kindToHide(name) !== "webhook" || !value.image.includes("://"))
+    .flatMap((value) => partsOf(text, value, "unknown"));
+}
+
+function contentOf(token: IToken): string {
+  return isQuoted(token) ? token.image.slice(1, -1) : token.image;
 }
 
 /** What follows a comma belongs to the line above. So does a text that is alone, or that a word may be waiting for. */
@@ -118,7 +211,7 @@ function secretsIn(
 /** `startsSetting` is false for a word among others, such as the network `auth`. There, only a key counts. */
 function kindOfWord(word: IToken, startsSetting: boolean): NameKind | undefined {
   const keywords = kindsByKeyword(statements);
-  const name = isQuoted(word) ? word.image.slice(1, -1) : word.image;
+  const name = contentOf(word);
   if (!/^[\w./=[\]-]+$/.test(name) || !(startsSetting || /[._A-Z]/.test(name))) return undefined;
   if (keywords.has(word.image)) return keywords.get(name);
 

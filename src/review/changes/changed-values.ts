@@ -1,6 +1,7 @@
 /** Reads the old and the new value of what changes in a component, such as `memory 8Gi -> 16Gi`. */
 
 import type { Span } from "../../base/text/source.ts";
+import { isPublicField, isPublicSetting } from "../../compiler/catalog/public-values.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
 import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
@@ -9,7 +10,6 @@ import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.t
 import type { Setting, View, Workload } from "../../compiler/read/view.ts";
 import { type ChangedValue, type ComponentChange, labelOfPath } from "./components.ts";
 import { findEditedKey } from "./edited-keys.ts";
-import { isPublicField, isPublicSetting } from "./public-values.ts";
 
 type Pair<T> = readonly [old: T, now: T];
 

@@ -1,6 +1,5 @@
 /** Milvus' configuration: what the statements say about it, against what each role gets. */
 
-import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import {
   isSameSetting,
   type StatedSetting,
@@ -9,6 +8,7 @@ import {
 } from "../../compiler/catalog/charts/stated-settings.ts";
 import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
 import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
+import { isPublicSetting } from "../../compiler/catalog/public-values.ts";
 import {
   firstManagementSwitch,
   isAtLeast,
@@ -173,7 +173,7 @@ function rootPasswordDifference(comparison: Comparison): readonly Difference[] {
 /** Messages end up in the logs of CI. */
 function shown(key: string, value: Pick<Value, "kind" | "text"> | undefined, which = "a"): string {
   if (value?.kind === "symbolic") return value.text;
-  return value?.text && namesSecret(key) ? `${which} password` : quoted(value?.text);
+  return value?.text && !isPublicSetting(key, value.text) ? `${which} value` : quoted(value?.text);
 }
 
 /** The keys of `config` and of `variables` must arrive. Any other key of the program may be left to the installer. */

@@ -103,6 +103,9 @@ const plainName = /^(?:[a-z._-]+|\d+)$/;
 /** A shorter value would match by chance. It is hidden only where it is written. */
 export const leastLength = 4;
 
+/** Most unknown values are harmless, and a short one is more likely a word or a number that a message needs. */
+export const leastUnknownLength = 8;
+
 /** These limits keep the search linear in a file with thousands of values that start alike. */
 const [headLength, mostWithOneHead, mostLength] = [48, 20, 2000];
 
@@ -116,8 +119,8 @@ const valuesOf = once(({ source, ranges }: Secrets) => {
       .map(
         (text): SecretValue => ({
           text: lowerCase(text),
-          mayBeName: kind === "secret-data" || plainName.test(text),
-          looksLikeName: plainName.test(text),
+          mayBeName: kind === "secret-data" || kind === "unknown" || plainName.test(text),
+          looksLikeName: kind === "unknown" || plainName.test(text),
         }),
       ),
   );
@@ -141,6 +144,7 @@ function lowerCase(text: string): string {
 /** The forms in which a message may quote a secret. */
 function spellingsOf(written: string, kind: SecretRange["kind"]): readonly string[] {
   if (kind === "private") return [];
+  if (kind === "unknown") return written.length < leastUnknownLength ? [] : [written];
   // The words of a path, such as `alerts`, are no secret.
   if (kind === "webhook")
     return [written, ...(written.match(/\w[\w.-]{5,}/g) ?? [])].filter(
@@ -173,7 +177,7 @@ const textOutsideSecrets = once((secrets: Secrets) => withStars(secrets).toLower
 
 /** Whether a file has the value as a name, or as whole words of one, as `milvusdb/milvus` has `milvus`. */
 function usesAsName(source: SourceFile, value: string): boolean {
-  const name = new RegExp(`(?<![a-z\\d])${value.replaceAll(".", "\\.")}(?![a-z\\d])`);
+  const name = new RegExp(`(?<![a-z\\d])${RegExp.escape(value)}(?![a-z\\d])`);
   return name.test(textOutsideSecrets(secretsOf(source)));
 }
 

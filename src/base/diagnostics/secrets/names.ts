@@ -1,12 +1,16 @@
-/** Says which names and values are secret. No other file has such a list, so what one command hides, all hide. */
+/**
+ * Says which names look like those of passwords. That is all there is to go by for a field, a flag or a line of a log.
+ * For variables and Milvus keys, src/compiler/catalog/public-values.ts decides what may be printed.
+ */
 import { editDistance } from "../suggest.ts";
 
 /**
  * `password`: the name says so. `login`: the user or key ID that belongs to a password.
  * `possible`: the name only suggests a secret, as `MILVUS_AUTH` and `TOKEN_OF_SHOP` do.
  * `webhook`: an address that lets everybody who knows it post messages.
+ * `unknown`: a variable or a key that milvusc doesn't know, and that may therefore hold anything.
  */
-export type NameKind = "password" | "login" | "possible" | "webhook";
+export type NameKind = "password" | "login" | "possible" | "webhook" | "unknown";
 
 /** Each secret's name contains one of these, so a search need not look at other names. */
 export const nameStems =
@@ -138,7 +142,7 @@ const ordinaryValue = /^(?:\d{1,5}[a-z]{0,2}|[\w./-]+\.ya?ml|\{\s*["']?[\w.-]+["
 export function isPublicValue(text: string, kind?: NameKind): boolean {
   return (
     publicValue.test(text) ||
-    (kind !== "webhook" && fileWithSecret.test(text)) ||
+    (kind !== "webhook" && kind !== "unknown" && fileWithSecret.test(text)) ||
     (kind === "possible" && ordinaryValue.test(text))
   );
 }

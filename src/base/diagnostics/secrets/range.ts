@@ -8,8 +8,9 @@ export interface SecretRange {
    * `password`: its name or its place in an address says so. `secret-data`: a value of a Kubernetes Secret.
    * `webhook`: what follows the host of a webhook's address.
    * `private`: a value of `.env`, a user or a word of a comment. Excerpts hide it, but a message may name it.
+   * `unknown`: the value of a variable or a key that isn't known to be public.
    */
-  readonly kind: "password" | "secret-data" | "webhook" | "private";
+  readonly kind: "password" | "secret-data" | "webhook" | "private" | "unknown";
   /** The value without its escapes, if it has any. */
   readonly decoded?: string | undefined;
 }
@@ -32,6 +33,14 @@ export function rangesOf(
     kind,
   }));
 }
+
+const rangeKinds = {
+  password: "password",
+  possible: "password",
+  login: "private",
+  webhook: "webhook",
+  unknown: "unknown",
+} as const satisfies Record<NameKind, SecretRange["kind"]>;
 
 /** A variable, a mark of a template, or the start of a variable whose default follows. */
 const reference =
@@ -57,10 +66,11 @@ export function secretParts(
     reference,
     (found) => "\n".repeat(found.length),
   );
-  const kind = nameKind === "login" ? "private" : nameKind === "webhook" ? nameKind : "password";
+  const kind = rangeKinds[nameKind];
+  const partKind = kind === "unknown" ? kind : undefined;
   const parts = rangesOf(literal, /\S.*/g, kind, start + opening.length)
     .flatMap((part) => (kind === "webhook" ? afterHost(text, part) : part))
-    .filter((part) => !isPublicValue(text.slice(part.start, part.end)));
+    .filter((part) => !isPublicValue(text.slice(part.start, part.end), partKind));
 
   const hasEscapes = decoded !== undefined && decoded !== value && literal === value;
   return parts.map((part, index) => (hasEscapes && index === 0 ? { ...part, decoded } : part));

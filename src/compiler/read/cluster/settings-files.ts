@@ -4,11 +4,11 @@ import { once } from "../../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf } from "../../../base/text/source.ts";
 import type { YamlNode } from "../node.ts";
 import { unknown } from "../value.ts";
-import { parseYaml, YamlProblem } from "../yaml.ts";
+import { asSettings, parseYaml, YamlProblem } from "../yaml.ts";
 import { type Layer, layerOfNode } from "./settings.ts";
 
 export const layerOfFile = once((source: SourceFile): Layer => {
-  const file = parseYaml(source, "1.1");
+  const file = parseYaml(asSettings(source), "1.1");
   if (file instanceof YamlProblem)
     return unknown(`${source.name} is not valid YAML`, file.at, {
       kind: "file",

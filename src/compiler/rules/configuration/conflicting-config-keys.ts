@@ -1,9 +1,9 @@
-import { surelyNamesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { once } from "../../../base/text/once.ts";
 import { keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { valuesByKey } from "../../catalog/data-names.ts";
 import { ranges, relations } from "../../catalog/keys/checks.ts";
 import { type KeyValues, keyValues } from "../../catalog/keys/values.ts";
+import { isPublicSetting } from "../../catalog/public-values.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { milvusComponents } from "../queries.ts";
@@ -47,7 +47,8 @@ export const conflictingConfigKeys = defineRule({
   check(context) {
     const { has, get } = keyValuesOf(context.deployment);
     const shown = (key: string) => {
-      const value = get(key) === "" ? "empty" : surelyNamesSecret(key) ? "set" : get(key);
+      const value =
+        get(key) === "" ? "empty" : isPublicSetting(key, String(get(key))) ? get(key) : "set";
       return `"${key}" is ${value}${has(key) ? "" : " by default"}`;
     };
     for (const { keys, when = [], holds, demand, why, isTolerated } of relations) {

@@ -1,8 +1,8 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { keyNames, keyOfVariable, keysOf, normalizeKey } from "../../catalog/configuration.ts";
 import { choosesDataPlace } from "../../catalog/data-names.ts";
+import { isPublicSetting } from "../../catalog/public-values.ts";
 import { hasFeature, isNewerSeries, lineOf, lines, mayHaveNewKeys } from "../../catalog/version.ts";
 import type { Template } from "../../model/schema.ts";
 import { get } from "../../read/node.ts";
@@ -150,7 +150,8 @@ function unreadInProgram(
   const key = keysOf(lineOf(version).name)?.get(normalizeKey(variable.replace(prefixed, "$2")));
   if (key === undefined) return { because, ...ifMayBeNew(variable, version) };
 
-  const isPlain = typeof value === "string" && /^[\w.-]+$/.test(value) && !namesSecret(variable);
+  const isPlain =
+    typeof value === "string" && /^[\w.-]+$/.test(value) && isPublicSetting(key.name, value);
   return {
     because,
     help: `Replace it with \`config { ${key.name} ${isPlain ? value : "VALUE"} }\`.`,

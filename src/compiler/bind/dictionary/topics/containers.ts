@@ -3,6 +3,7 @@ import { environments } from "../../../../../grammar/vocabulary.ts";
 import { namesSecret } from "../../../../base/diagnostics/secrets/names.ts";
 import { findRepository, imageOfRelease } from "../../../catalog/images.ts";
 import { roleNames } from "../../../catalog/products.ts";
+import { isPublicSetting } from "../../../catalog/public-values.ts";
 import { quoted } from "../../../syntax/tokens.ts";
 import type { Answer } from "../advice.ts";
 import { asValue } from "../term.ts";
@@ -82,7 +83,7 @@ function answerConfig({ values }: Clause): Answer {
   return { paths: writePairs(values, asValue).map((setting) => ["config", setting]), notes: [] };
 }
 
-/** Returns a setting for each `NAME=VALUE` or `NAME VALUE`. A password is not repeated. */
+/** Returns a setting for each `NAME=VALUE` or `NAME VALUE`. Only a public value is repeated. */
 function writePairs(
   values: readonly string[],
   writeValue: (value: string) => string,
@@ -93,7 +94,9 @@ function writePairs(
     const [name = "NAME", attached] = open.shift()?.split(/=(.*)/s) ?? [];
     const value = attached ?? open.shift() ?? "VALUE";
     const variable = /^\$\{?(\w+)\}?$/.exec(value)?.[1];
-    const literal = namesSecret(name) ? 'secret NAME "KEY"' : writeValue(value);
+    const literal = namesSecret(name)
+      ? 'secret NAME "KEY"'
+      : writeValue(isPublicSetting(name, value) ? value : "VALUE");
     settings.push(`${asValue(name)} ${variable ? `env ${variable}` : literal}`);
   } while (open.length > 0);
   return settings;
