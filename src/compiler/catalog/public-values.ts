@@ -5,8 +5,7 @@
 
 import { hideValue, placeholder } from "../../base/diagnostics/secrets/hide.ts";
 import { isPublicValue } from "../../base/diagnostics/secrets/names.ts";
-import { oncePerText } from "../../base/text/once.ts";
-import { type FoundKey, findKey } from "./configuration.ts";
+import { type ConfigurationKey, findKey } from "./configuration.ts";
 import { etcdFlags, flagOfVariable } from "./options.ts";
 import { lines } from "./version.ts";
 
@@ -101,7 +100,7 @@ export function isKnownSetting(name: string, text: string): boolean {
   if (publicForms.some(([ending, form]) => ending.test(name) && form.test(text))) return true;
 
   // Users choose the keys inside a map, such as those of `credential`.
-  const map = findInAnyLine(name)?.key;
+  const map = findInAnyLine(name);
   return map?.type === "map" && amount.test(text) && map.name !== "credential";
 }
 
@@ -149,13 +148,13 @@ function isKnownName(name: string): boolean {
   if (etcdFlags().includes(etcdOption)) return !/^(?:auth-token|discovery)$/.test(etcdOption);
 
   // The address of a model provider or a tracing service can have a token in its path.
-  const key = findInAnyLine(name)?.key;
+  const key = findInAnyLine(name);
   return key !== undefined && key.type !== "map" && !key.name.endsWith(".url");
 }
 
 /** Milvus and the data check also read a key from a variable with their own prefix. */
-const findInAnyLine = oncePerText((name): FoundKey | undefined => {
+function findInAnyLine(name: string): ConfigurationKey | undefined {
   const written = name.replace(/^(?:MILVUS_CONF|DATA_CHECK)_/, "");
   const found = lines.flatMap((line) => findKey(line.name, written) ?? []);
-  return found.find(({ isWithin }) => !isWithin) ?? found[0];
-});
+  return (found.find(({ isWithin }) => !isWithin) ?? found[0])?.key;
+}

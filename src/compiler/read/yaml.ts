@@ -63,27 +63,38 @@ export function asYaml(source: SourceFile): SourceFile {
   return source;
 }
 
+const settingsFiles = new WeakSet<SourceFile>();
+
 /** Like `asYaml`, for a file that has only keys of Milvus. */
 export function asSettings(source: SourceFile): SourceFile {
-  readSecretsWith(asYaml(source), unknownInSettings);
+  settingsFiles.add(source);
+  // A further reader makes `secretsOf` forget what it found before.
+  readSecretsWith(asYaml(source), unknownInYaml);
   return source;
 }
 
+/** Returns whether the file was read as a configuration file of Milvus, or has the name of one. */
+export function hasSettings(source: SourceFile): boolean {
+  return settingsFiles.has(source) || /(?:^|[\\/])user\.yaml$/.test(source.name);
+}
+
 function secretsInYaml(source: SourceFile): readonly SecretRange[] {
-  const isSettings = /(?:^|[\\/])user\.yaml$/.test(source.name);
-  return [...secretsAmong(listNamedValues(source), source), ...unknownIn(source, isSettings)];
+  return [...secretsAmong(listNamedValues(source), source), ...unknownInYaml(source)];
 }
 
-function unknownInSettings(source: SourceFile): readonly SecretRange[] {
-  return unknownIn(source, true);
-}
-
-function unknownIn(source: SourceFile, isSettings: boolean): readonly SecretRange[] {
-  const values = settingValuesIn(source, documentsOrNone, isSettings).filter(isUnknownValue);
+function unknownInYaml(source: SourceFile): readonly SecretRange[] {
+  const values = settingValuesIn(source, documentsOrNone, hasSettings(source)).filter(
+    isUnknownValue,
+  );
   return secretsAmong(
     values.map((value) => ({ ...value, kind: "unknown" })),
     source,
   );
+}
+
+/** Returns the values of the variables and Milvus keys that aren't known to be public. */
+export function listUnknownValues(source: SourceFile): readonly string[] {
+  return unknownInYaml(source).map((range) => range.decoded ?? textOfSpan({ ...range, source }));
 }
 
 /** Returns the values of a file that their names or places make secrets. */

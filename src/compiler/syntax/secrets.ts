@@ -1,6 +1,7 @@
 /**
  * Finds the secrets of a program: the values of the settings that the vocabulary calls secret, and those of keys and
- * variables that aren't known to be public. It reads tokens, because the tree lacks what an invalid statement has too much.
+ * variables that aren't known to be public. It reads tokens, because the tree lacks what an invalid statement has too
+ * much.
  */
 import type { IToken } from "chevrotain";
 import type { Entries, Entry } from "../../../grammar/entry.ts";

@@ -59,7 +59,13 @@ test.each([
   'monitor { alert "https://example.com/«a/b»" }; host "https://example.com/a/b"',
   'monitor { alert env URL "https://hooks.slack.com/services/" }',
   'config { minio.secretAccessKey secret s3 key; tls.serverKeyPath "/a"; common.rootPasword «12» }',
-  'variables { OPTIONS env DB_PASSWORD "«a»"; LEVEL env LEVEL "info"; TOKENIZER "jieba" }',
+  'variables { OPTIONS env DB_PASSWORD "«a»"; LEVEL env LEVEL "info"; TOKENIZER "«jieba»" }',
+  'variables { TZ "Europe/Berlin"; APP_PORT 8080; APP_DIR "/srv/app"; APP_URL "http://app:80"; WORKERS 4; PIN «1234» }',
+  'variables { A env B "«c»"; D secret e "f"; G=«h»; "I=«j»"; image "«k»" }; image "l"',
+  'config { log.format json; plugin.key "«a»", "«b»"; knowhere.size 2048; credential.a.b «2048» }',
+  'config file "user.yaml" { proxy.maxNameLength 2048; own «a» }; env LICENSE "«b»"',
+  'set standalone.extraEnv "«[{ name: A, value: b }]»"; set config.own "«c»"; set config.log.format "json"',
+  'variables {\n// OLD_LICENSE "«a»"\n}',
   'network auth internal { members token, proxy }; allow secret-in-config "why"; pull-secret hub',
   'set minio.secretKey "«a»"; passwords "p.yaml" minio.secretKey, minio.accessKey',
   'milvus 2.6.27 // secret-key "«abc»" is the password of root\n',
@@ -72,6 +78,12 @@ test.each([
   "passwords:\n  - «a»\nimagePullSecrets: [hub]\nsecrets: [login]\nbroken: x\nmaxTokens: 100000",
   "{ kind: List, items: [{ kind: Secret, data: { a: «YQ==» } }] }",
   "args: [--rootPasword, «a», --port, b]",
+  "environment: { LICENSE: «a», LOG_FORMAT: json, B: '«b»-§{C}', D: '§{D:-«d»}', E: '§{E:?set}' }",
+  "environment: [LICENSE=«a», ETCD_ENDPOINTS=etcd:2379, PLAIN]\nx-shared: { MY_LICENSE: «b», name: c }",
+  "extraEnv:\n  - { name: A, value: «b» }\n  - { name: C, valueFrom: { secretKeyRef: { name: d, key: e } } }",
+  "kind: ConfigMap\ndata:\n  A: «b»\n  run.sh: echo\n  user.yaml: |\n    own: { c: «d» }\n    log: { format: json }",
+  "spec: { config: { own: [«a»], minio: { bucketName: b } } }\nenvironment: production",
+  "environment:\n  LICENSE: «a»\n  TZ: UTC\nimage: [unclosed",
 ])("in YAML: %j", (example) => expectStars(example, loadYaml));
 
 function expectStars(example, read) {

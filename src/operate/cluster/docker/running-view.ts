@@ -25,6 +25,9 @@ interface Surroundings {
   readonly networks: Fields;
 }
 
+/** Stands for a hidden value that the files give too. They may compose it of parts, which are hidden one by one. */
+export const hiddenAsWritten = "HIDDEN_AS_WRITTEN";
+
 export const proxyVariable = /^(?:https?|ftp|all|no)_proxy$/i;
 
 export function runningView(
@@ -143,7 +146,8 @@ function variablesOf({ variables, inherited }: Container, workload: Workload | u
   const wanted = workload?.variables ?? new Map<string, never>();
   const changed = Object.entries(variables).filter(([name, value]) => {
     const written = wanted.get(name)?.value;
-    if (written !== undefined) return (resolvedOf(written) ?? value) !== value;
+    if (written !== undefined)
+      return value !== hiddenAsWritten && (resolvedOf(written) ?? value) !== value;
     // The Docker client adds its proxy settings to each container, also to a new one.
     const isAdded = inherited?.includes(name) ?? workload !== undefined;
     return !isAdded && !proxyVariable.test(name);

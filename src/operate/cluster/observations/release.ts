@@ -3,6 +3,7 @@ import * as z from "zod/mini";
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import { placeholder } from "../../../base/diagnostics/secrets/hide.ts";
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
+import { isPublicField, isSettingSection } from "../../../compiler/catalog/public-values.ts";
 import { passwordKeysIn, userFilePath } from "../../../compiler/model/own-values.ts";
 import { parseQuantity } from "../../../compiler/model/quantity.ts";
 import {
@@ -70,7 +71,7 @@ export function valueDifferences(installed: InstalledValues, view: View): ValueD
     const replaced = Array.isArray(written) ? running : before;
     if (isEmptyValue(written) && isEmptyValue(replaced)) return [];
 
-    const isSecret = [running, written].some((value) => isSecretAt(path, value));
+    const isSecret = [running, written].some((value) => !isPublicAt(path, value));
     if (isEqual(running, written) || isPassedApart(path, view)) return [];
 
     if (written === undefined) {
@@ -143,6 +144,22 @@ function isInSecretUnit(tree: unknown, path: KeyPath): boolean {
       (parent) => isSamePath(parent, userFilePath) || Array.isArray(leafAt(tree, parent)),
     ) ?? path;
   return isSecretAt(unit, leafAt(tree, unit));
+}
+
+function isPublicAt(path: KeyPath, value: unknown): boolean {
+  if (value === undefined || isEmptyValue(value)) return true;
+  // An item of a list goes by its name, so that is in the path anyway.
+  if (path.at(-1) === "name" && value === path.at(-2)) return true;
+  if (typeof value !== "object") return isPublicField(variablePath(path), String(value));
+
+  return Object.entries(value ?? {}).every(([key, inner]) =>
+    isPublicAt(Array.isArray(value) ? path : [...path, key], inner),
+  );
+}
+
+/** An item of `extraEnv` has its name in the path, before `value`. */
+function variablePath(path: KeyPath): KeyPath {
+  return path.at(-1) === "value" && path.some(isSettingSection) ? path.slice(0, -1) : path;
 }
 
 function isSecretAt(path: KeyPath, value: unknown): boolean {
