@@ -4,13 +4,16 @@ import type { Machine, TextReader } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { listed } from "../../base/text/lists.ts";
 import { parseDuration } from "../../compiler/model/quantity.ts";
+import type { Inspected } from "../../operate/apply/status/status.ts";
 import type { Component, LogCommand, LogOptions } from "../../operate/cluster/components.ts";
 import type { Container } from "../../operate/cluster/observations/observations.ts";
 import { Failure, type Tools } from "../../operate/cluster/tools.ts";
+import { createLogHider } from "../../operate/doctor/redact.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, exitCodes, retyped, UsageError } from "../command.ts";
 import { inspectCluster } from "./inspect.ts";
 import { repeatSelection } from "./options.ts";
+import type { Output } from "./output.ts";
 
 /** Returns the exit code of `milvusc logs`. */
 export async function showLogs(typed: Call, machine: Machine, user: User): Promise<number> {
@@ -41,12 +44,35 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
     if (without.length > 0 && !options.isPrevious) output.error(`note: ${gap}\n`);
 
     const commands = listLogCommands(containers.filter(hasLog), options);
+    const everyContainer = components.flatMap((component) => component.containers);
     const failures = await printLogs(commands, options.follows, cluster.tools, {
       host: call.host,
+      hide: call.has("raw") ? (text) => text : await prepareHider(cluster, everyContainer, output),
       onFailure: (failure) => output.failure(failure),
     });
     return failures === 0 ? exitCodes.success : exitCodes.errors;
   });
+}
+
+/** Milvus logs the keys of its object store and the password of Kafka, and people paste logs into public issues. */
+async function prepareHider(
+  cluster: Inspected,
+  containers: readonly Container[],
+  output: Output,
+): Promise<LogPrinter["hide"]> {
+  const installed = await cluster.readPodSecrets?.(containers.map(({ name }) => name));
+  if (installed !== undefined && installed.forbidden.length > 0)
+    output.error(
+      `note: you don't have permission to read ${listed(installed.forbidden)}, so their values ` +
+        "are only hidden where the log labels them as passwords\n",
+    );
+  return createLogHider(containers, cluster.view, installed);
+}
+
+interface LogPrinter {
+  readonly host: Host;
+  hide(lines: string): string;
+  onFailure(failure: Failure): void;
 }
 
 /** Prints what the commands print, until they end or nobody reads it. Returns how many of them have failed. */
@@ -54,13 +80,13 @@ async function printLogs(
   commands: readonly LogCommand[],
   follows: boolean,
   tools: Tools,
-  { host, onFailure }: { readonly host: Host; onFailure(failure: Failure): void },
+  { host, hide, onFailure }: LogPrinter,
 ): Promise<number> {
   const closing = new AbortController();
   const write: TextReader = (text, stream) => {
     const { isTerminal } = stream === "stdout" ? host.output : host.errors;
     // The host would show a terminal the colours of a data store's log as garbage.
-    const shown = isTerminal ? text.replace(colour, "") : text;
+    const shown = hide(isTerminal ? text.replace(colour, "") : text);
     if (stream === "stdout") host.writeOutput(shown, "file");
     else host.writeError(shown);
 

@@ -13,7 +13,8 @@ export const importCommand: Command = {
   ],
   about: [
     "Reads a Compose file, Helm values or a Milvus Operator resource. Later files override earlier ones, and " +
-      "`-` reads standard input. Passwords are only copied into the cluster file if they are already in Git.",
+      "`-` reads standard input. Passwords, and the values of variables and keys that milvusc doesn't know, are " +
+      "only copied into the cluster file if they are already in Git.",
     "For Helm and the operator, the cluster file generates the same deployment that you have now, so nothing " +
       "restarts. With --out NAME.mvs, any values that have no matching statement are written to " +
       "NAME.values.yaml.",

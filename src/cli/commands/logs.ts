@@ -1,4 +1,4 @@
-/** `milvusc logs`: passes the logs of a cluster's containers through. */
+/** `milvusc logs`: prints the logs of a cluster's containers. */
 import { createMachine } from "../../base/host/machine.ts";
 import { selectionOptions } from "../apply/options.ts";
 import { type Command, rootOption } from "../command.ts";
@@ -11,12 +11,14 @@ export const logs: Command = {
     "Prints the cluster's logs from Docker, Podman or kubectl. If you omit COMPONENT, it shows all Milvus " +
       "roles, but not etcd, the object store or the message queue. COMPONENT is a name from `milvusc status`, " +
       "or the name of one service, container or pod.",
-    "The logs are passed through unchanged, so milvusc does not hide passwords in them.",
+    "The cluster's passwords, and the values of variables that milvusc doesn't know, are replaced with HIDDEN. " +
+      "On Kubernetes, that needs permission to read the Secrets of the pods.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "COMPONENT" },
   options: [
     { name: "follow", summary: "keep printing new lines until you press Ctrl-C" },
     { name: "previous", summary: "print what each container logged before it last restarted" },
+    { name: "raw", summary: "print the logs unchanged, including any secrets in them" },
     { name: "tail", value: "LINES", summary: "print only the last LINES lines of each container" },
     {
       name: "since",

@@ -100,16 +100,23 @@ export function redact(
 }
 
 /**
- * Returns a function that takes the cluster's secrets out of whole lines of a log. `seen` still has its passwords, and
- * `more` are the values of Kubernetes Secrets.
+ * Returns a function that takes a cluster's secrets out of whole lines of a log. `view` is that of the cluster's files,
+ * and `installed` is what the pods take from Secrets and ConfigMaps.
  */
 export function createLogHider(
-  seen: Pick<Observations, "files" | "containers">,
+  containers: readonly Container[],
   view: View | undefined,
-  more: readonly string[],
+  installed: { readonly values: readonly string[]; readonly files: readonly SourceFile[] } = {
+    values: [],
+    files: [],
+  },
 ): (lines: string) => string {
-  return createHider(findSecretValues(seen, view, more).texts, (value) =>
-    trivial.test(value) ? value : "HIDDEN",
+  const files = { main: installed.files.map(asSettings), loaded: {} };
+  const { texts } = findSecretValues({ containers, files }, view, installed.values);
+  // Each line of a log has a prefix, so a value with several lines never appears in one piece.
+  const lines = texts.flatMap((text) => text.split(/\r?\n/)).map((line) => line.trim());
+  return createHider(lines, (value) =>
+    trivial.test(value) || value === "minioadmin" ? value : "HIDDEN",
   );
 }
 

@@ -14,8 +14,14 @@ import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { asYaml, listNamedValues, listUnknownValues, loadYaml } from "../../compiler/read/yaml.ts";
 import { referencesIn } from "../cluster/files.ts";
-import type { Container, Observations } from "../cluster/observations/observations.ts";
+import type { Container, Files } from "../cluster/observations/observations.ts";
 import { milvusAddressIn } from "./evidence/clients.ts";
+
+interface Inspected {
+  readonly files?: Pick<Files, "main" | "loaded"> | undefined;
+  readonly containers?: readonly Container[] | undefined;
+  readonly outsiders?: readonly Container[] | undefined;
+}
 
 export interface SecretValues {
   /** The texts to hide wherever they appear, such as in a log. */
@@ -38,11 +44,7 @@ const namesByKind = {
 
 /** `view` is that of the files. `more` are the values of Kubernetes Secrets. */
 export function findSecretValues(
-  {
-    files,
-    containers = [],
-    outsiders = [],
-  }: Pick<Observations, "files" | "containers" | "outsiders">,
+  { files, containers = [], outsiders = [] }: Inspected,
   view: View | undefined,
   more: readonly string[],
 ): SecretValues {
@@ -55,6 +57,12 @@ export function findSecretValues(
     .flatMap((file) => [...readVariables(file)])
     .map(([name, { value }]) => [name, currentText(value)] as const);
   const allContainers = [...containers, ...outsiders];
+  const settings = [
+    ...[...(view?.settings.values() ?? [])].flatMap(({ key, value }) =>
+      value.kind === "known" ? [[key, value.text] as const] : [],
+    ),
+    ...allContainers.flatMap(({ variables }) => Object.entries(variables)),
+  ];
 
   // A variable of any name is a password if the files put it in the place of one.
   const namedValues = yamlFiles.flatMap(listNamedValues);
@@ -77,10 +85,7 @@ export function findSecretValues(
   for (const { login } of view?.stores ?? [])
     if (login?.password) passwords.add(currentText(login.password));
   for (const container of allContainers) collect(withoutFreeText(container), add);
-  for (const [name, value] of [
-    ...inDotenv,
-    ...allContainers.flatMap(({ variables }) => Object.entries(variables)),
-  ]) {
+  for (const [name, value] of [...inDotenv, ...settings]) {
     add(name, value);
     add(passwordNames.get(name) ?? "", value);
   }
@@ -88,13 +93,12 @@ export function findSecretValues(
   const needed = listNeededVariables(view);
   const isPublicInDotenv = (name: string, value: string): boolean =>
     needed.has(name) || !isUnknownVariable(name, value);
+  const ofImages = new Set(allContainers.flatMap(({ inherited = [] }) => inherited));
   const unknown = [
     ...inDotenv.flatMap(([name, value]) => (isPublicInDotenv(name, value) ? [] : value)),
     ...yamlFiles.flatMap(listUnknownValues),
-    ...allContainers.flatMap(({ variables, inherited = [] }) =>
-      Object.entries(variables).flatMap(([name, value]) =>
-        isUnknownVariable(name, value) && !inherited.includes(name) ? value : [],
-      ),
+    ...settings.flatMap(([name, value]) =>
+      isUnknownVariable(name, value) && !ofImages.has(name) ? value : [],
     ),
   ];
   const publicTexts = [

@@ -38,6 +38,7 @@ export interface DecompilePlan {
   readonly purpose: "check" | "import";
   readonly importer?: Dialect | undefined;
   readonly sharing?: Sharing | undefined;
+  readonly isInGit?: Draft["isInGit"];
 }
 
 export interface Decompiled {
@@ -69,6 +70,7 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
     isAdoption: plan.purpose === "import" && plan.importer?.kind === "adoption",
     importer: plan.importer,
     sharing: plan.sharing,
+    isInGit: plan.isInGit,
     omitted: [],
     obstacles: [],
     tasks: [],

@@ -47,6 +47,8 @@ export interface Sharing {
 }
 
 export interface Draft {
+  /** Whether Git has this value already. Undefined if the cluster file won't be saved. */
+  readonly isInGit?: ((text: string) => boolean) | undefined;
   readonly sharing?: Sharing | undefined;
   readonly view: View;
   readonly given: Given;

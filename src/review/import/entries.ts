@@ -2,6 +2,7 @@
 
 import { findKey, isReadBy } from "../../compiler/catalog/configuration.ts";
 import { credentialVariables } from "../../compiler/catalog/products.ts";
+import { isKnownSetting } from "../../compiler/catalog/public-values.ts";
 import { mayHaveNewKeys } from "../../compiler/catalog/version.ts";
 import { catalogVersion } from "../../compiler/read/cluster/cluster.ts";
 import { belowMilvus } from "../../compiler/read/cluster/settings.ts";
@@ -24,7 +25,7 @@ export function commonEntries(view: View, workload: Workload): Entry[] {
       key: `variable ${newerName(name, workload)}`,
       value: { ...value, at },
       // A file of variables is often shared with the application, whose passwords may have any name.
-      isHidden: isShared,
+      isHidden: isShared || !isKnownSetting(name, value.text),
       idle: isShared
         ? `environment variables that ${workload.name} will no longer receive`
         : undefined,
@@ -45,6 +46,7 @@ function settingEntry(version: string, normalized: string, { key, value, at }: S
     key: `key ${normalized}`,
     value: { ...value, at },
     meaning: meaningOf(value),
+    isHidden: !isKnownSetting(key, value.text),
     standard: found && { value: usual, meaning: meaningOf(usual) },
     idle: isRead ? undefined : `settings that Milvus ${version} ignores`,
   };

@@ -19,6 +19,7 @@ import { inexpressible, movedData, takenByOtherProjects, unsure } from "./refusa
 import { type Settled, settle } from "./settle.ts";
 import { quoted, type Statement, statement } from "./statement.ts";
 import { withGroupsApart } from "./statements/groups.ts";
+import { createGitTest } from "./statements/passwords.ts";
 import { unreadObstacles } from "./unread.ts";
 
 /** A program that uses the same data as the old files. */
@@ -57,7 +58,8 @@ export async function proveProgram(
   const variant = isBelow ? variantOf(files.old[0]) : undefined;
   const name = [resolvedOf(before.place.project), variant].filter(Boolean).join("-");
   const sharing = isBelow ? importer.inPlace.sharingOf(before, files, given) : undefined;
-  const written = decompile(view, { name, given, purpose: "import", importer, sharing });
+  const isInGit = createGitTest(before, files.checkout);
+  const written = decompile(view, { name, given, purpose: "import", importer, sharing, isInGit });
   const obstacles = [...unclear, ...written.obstacles];
   if (obstacles.length > 0) return obstacles;
 

@@ -78,7 +78,7 @@ test.each([
   "passwords:\n  - «a»\nimagePullSecrets: [hub]\nsecrets: [login]\nbroken: x\nmaxTokens: 100000",
   "{ kind: List, items: [{ kind: Secret, data: { a: «YQ==» } }] }",
   "args: [--rootPasword, «a», --port, b]",
-  "environment: { LICENSE: «a», LOG_FORMAT: json, B: '«b»-§{C}', D: '§{D:-«d»}', E: '§{E:?set}' }",
+  "environment: { LICENSE: «a», LOG_FORMAT: json, B: '«b-»§{C}', D: '§{D:-«d»}', E: '§{E:?set}' }",
   "environment: [LICENSE=«a», ETCD_ENDPOINTS=etcd:2379, PLAIN]\nx-shared: { MY_LICENSE: «b», name: c }",
   "extraEnv:\n  - { name: A, value: «b» }\n  - { name: C, valueFrom: { secretKeyRef: { name: d, key: e } } }",
   "kind: ConfigMap\ndata:\n  A: «b»\n  run.sh: echo\n  user.yaml: |\n    own: { c: «d» }\n    log: { format: json }",

@@ -2,6 +2,7 @@
 
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Component, Running } from "../../cluster/components.ts";
+import type { PodSecrets } from "../../cluster/kubernetes/secrets.ts";
 import { isStore } from "../../cluster/system.ts";
 import type { Installer } from "../installer.ts";
 import type { DataRecord, Revision } from "../record/format.ts";
@@ -14,6 +15,8 @@ export interface Inspected extends Pick<Installer, "subject" | "tools" | "record
   readonly view: ClusterView;
   /** Reads the containers, with as few calls as possible. */
   readComponents(): Promise<Running>;
+  /** On Kubernetes, reads the secrets of these pods that aren't in their own variables. */
+  readPodSecrets?(names: readonly string[]): Promise<PodSecrets>;
 }
 
 export type State = "running" | "starting" | "unhealthy" | "stopped" | "not-installed";

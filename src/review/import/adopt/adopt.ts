@@ -15,6 +15,7 @@ import type { Obstacle } from "../draft.ts";
 import type { Attempt, ImportResult } from "../plan.ts";
 import { inexpressible, uninstallable } from "../refusals.ts";
 import { present, quoted, statement } from "../statement.ts";
+import { createGitTest } from "../statements/passwords.ts";
 import { unreadObstacles } from "../unread.ts";
 import type { Adopter } from "./adopter.ts";
 import { withoutLeaves } from "./compare.ts";
@@ -34,7 +35,8 @@ export async function adopt(
   const wanted = adopter.wanted(written.values, view);
   const isDefault = adopter.defaultsOf(view);
   const chosen = withoutLeaves(wanted, isDefault);
-  const passwords = passwordsIn(chosen, view);
+  const isInGit = createGitTest(view, files.checkout);
+  const passwords = passwordsIn(chosen, view, isInGit);
   const unread = unreadObstacles(view);
   // Nothing restarts, so data inside a pod is only a warning.
   const unsaved = unread.filter(({ kind }) => kind === "unsaved");
@@ -48,7 +50,7 @@ export async function adopt(
   if (fatal.length > 0) return fatal;
 
   const name = currentText(view.place.release);
-  const draft = decompile(view, { name, given, purpose: "import", importer: adopter });
+  const draft = decompile(view, { name, given, purpose: "import", importer: adopter, isInGit });
   if (draft.obstacles.length > 0) return draft.obstacles;
   const target = await entry.load();
   const folder = `${name}-${target.name}`;

@@ -49,7 +49,7 @@ export function renderAdoption(adoption: Adoption): string {
     ...section("The cluster file now controls", decisions(adoption)),
     ...section(`Your other values are in ${ownPlace}`, ownKeys(adoption.own)),
     ...section(
-      "These values contain passwords",
+      "These values contain passwords, or unknown settings that aren't in Git and may be secret",
       linesOf(passwords.map(({ path, span }) => ({ what: keyText(path), span }))),
     ),
     ...section(

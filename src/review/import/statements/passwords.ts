@@ -1,12 +1,14 @@
 /** Writes references in place of passwords, and notes where the user must put them. */
 
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
-import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
+import { isPublicValue, namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { isLoopback } from "../../../compiler/model/queries.ts";
+import { isUnknownValue } from "../../../compiler/read/secrets.ts";
 import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { Store } from "../../../compiler/read/view.ts";
+import type { Store, View } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
+import type { Checkout } from "../importer.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
 import { fixedText, reference, secretOf, sharedReference, variableOf } from "./values.ts";
 
@@ -18,14 +20,48 @@ export function isConfidential(name: string, value: Value): boolean {
   );
 }
 
+/** Returns a test of whether Git has a value in one of the deployment's files. Such a value is no secret. */
+export function createGitTest(view: View, checkout: Checkout): (text: string) => boolean {
+  const spans = [
+    ...view.workloads.flatMap(({ variables }) => [...variables.values()].map(({ at }) => at)),
+    ...[...view.settings.values()].flatMap(({ at }) => at ?? []),
+  ];
+  const sources = [...new Set([...view.files, ...spans].map(({ source }) => source))];
+  const isTracked = (line: string): boolean =>
+    sources.some((source) => checkout.readTracked(source).includes(line.trim()));
+  return (text) => text.split("\n").every(isTracked);
+}
+
+/** Returns whether a variable or a key has an unknown value that Git doesn't have. It may be a secret of any name. */
+export function isUnknownOutsideGit(
+  name: string,
+  text: string,
+  isInGit: Draft["isInGit"],
+): boolean {
+  return (
+    isInGit !== undefined &&
+    isUnknownValue({ name, text }) &&
+    !isPublicValue(text, "unknown") &&
+    !isInGit(text)
+  );
+}
+
+/** A reference copies only its default into the cluster file, and any other value is copied as it is today. */
+function isPrivateValue({ isInGit }: Draft, name: string, value: Value): boolean {
+  const variable = variableOf(value);
+  const copied = variable === undefined ? resolvedOf(value) : variable.standard;
+  return copied !== undefined && isUnknownOutsideGit(name, copied, isInGit);
+}
+
 /** The argument for a variable or a configuration key. References stay references. */
 export function argumentFor(
   draft: Draft,
   name: string,
   value: Value,
-  isHidden: boolean,
+  isPassword: boolean,
   standard = "",
 ): string | undefined {
+  const isHidden = isPassword || isPrivateValue(draft, name, value);
   const shared = isHidden ? sharedPassword(draft, value, standard) : undefined;
   if (shared !== undefined) return shared;
 

@@ -5,8 +5,12 @@ import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { pickCrashLines, searchedLines } from "../../../cluster/crash-log.ts";
+import { kinds } from "../../../cluster/kubernetes/kinds.ts";
 import { minioIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { containersOf } from "../../../cluster/kubernetes/pods.ts";
+import { readPodSecrets } from "../../../cluster/kubernetes/secrets.ts";
+import { createLogHider } from "../../../doctor/redact.ts";
 import type { Cause } from "../../installer.ts";
 import { describeUnreadyNodes } from "../unready-nodes.ts";
 import {
@@ -33,7 +37,6 @@ const eventReasons = [
 ];
 const recentSeconds = 30;
 const absentImage = /InvalidImageName|ErrImageNeverPull|code = NotFound|manifest unknown/;
-const shortestSecret = 4;
 
 /**
  * Returns the distinct causes of a live workload. `live` may have the namespace's events. Only a fault of one of the
@@ -202,34 +205,15 @@ async function readCrashLog(
     namespace.tools.read(
       namespace.kubectl("logs", pod.metadata.name, `--container=${name}`, ...options),
     );
-  const [log, secrets] = await Promise.all([
+  const [log, installed] = await Promise.all([
     read(`--tail=${searchedLines}`, ...(state?.running ? ["--previous"] : [])),
-    readSecrets(namespace, pod),
+    readPodSecrets(namespace, [pod]),
   ]);
 
+  const hide = createLogHider(containersOf(kinds.pod.parse(pod), 0), undefined, installed);
   return pickCrashLines(
-    secrets
-      .reduce((text, secret) => text.replaceAll(secret, "HIDDEN"), log)
+    hide(log)
       .split("\n")
       .filter((line) => line.trim() !== ""),
   );
-}
-
-/** The values that the pod has in variables from Secrets. No file of the user has them. */
-async function readSecrets(namespace: Namespace, pod: KubeObject): Promise<readonly string[]> {
-  const names = listContainers(pod).flatMap(({ env, envFrom }) => [
-    ...env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? []),
-    ...envFrom.flatMap(({ secretRef }) => secretRef?.name ?? []),
-  ]);
-  const secrets = await namespace.find(
-    [...new Set(names)].map((name) => ({ apiVersion: "v1", kind: "Secret", metadata: { name } })),
-  );
-
-  return secrets
-    .flatMap(({ data }) => Object.values(data ?? {}))
-    .map((encoded) =>
-      new TextDecoder().decode(Uint8Array.from(atob(encoded), (byte) => byte.charCodeAt(0))).trim(),
-    )
-    .filter((value) => value.length >= shortestSecret)
-    .toSorted((a, b) => b.length - a.length);
 }
