@@ -9,7 +9,7 @@ import { BaseSequencer } from "vitest/node";
 /** Sweeps over all words, edits or releases, and tests that start shells or Git. `npm test` leaves them out. */
 const slow = [
   "api",
-  "base/diagnostics/{planted-secrets,secret-names,secret-places,shown}",
+  "base/diagnostics/{planted-secrets,secret-names,secret-places,shown,unknown-secrets}",
   "checkout",
   "cli/{action,explain-examples,folder-backup*,init-engine,interrupted,selection,start}",
   "cli/{line-breaks,links,unknown-releases}",

@@ -141,8 +141,17 @@ function unknownOverrides(
     : [];
   const section = path.findIndex(isSettingSection);
   if (section === -1) return [];
-  const quoted = values.filter((value) => value.image !== "lines");
-  return unknownAmong(text, path.slice(section + 1).join("."), quoted);
+
+  const isPublicLine = (value: IToken): boolean => {
+    const [, name, rest = ""] = /^ *([\w.-]+):(?: (.*))?$/.exec(contentOf(value)) ?? [];
+    return value.image === "lines" || (name !== undefined && isKnownSetting(name, rest));
+  };
+  const name = path.slice(section + 1).join(".");
+  return unknownAmong(
+    text,
+    name,
+    name === "" ? values.filter((value) => !isPublicLine(value)) : values,
+  );
 }
 
 function unknownAmong(

@@ -10,15 +10,22 @@ import { kindOfName } from "../../../src/base/diagnostics/secrets/names.ts";
 import { commands } from "../../../src/cli/commands/index.ts";
 import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { render } from "../../../src/index.ts";
-import { targetEntries } from "../../../src/review/targets.ts";
 import { program, World } from "../../operate/apply/world.ts";
 import { docker, observeWith } from "../../operate/doctor/support.ts";
 import { milvusc, milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import {
+  findingFormats,
+  inFormats,
+  leaksIn,
+  leaksOf,
+  programCommands,
+  reportFormats,
+  targets,
+  validProgramCommands,
+} from "./secret-commands.ts";
 
-const targets = targetEntries.map(({ name }) => name);
 const markerOf = (index) => `Canary${index}Q${"x".repeat(index % 2 ? 24 : 0)}`;
-const leaksIn = (text) => text.match(/.{0,70}canary.{0,20}/gi) ?? [];
 
 function listEntries(table, path = []) {
   return Object.entries(table).flatMap(([name, entry]) => [
@@ -110,31 +117,6 @@ const spellings = [
   `« \${V:-»}`,
 ];
 
-const inFormats = (formats, ...words) => formats.map((format) => [...words, "--format", format]);
-const findingFormats = ["pretty", "json", "sarif", "github"];
-const reportFormats = ["pretty", "json", "markdown"];
-
-const programCommands = [
-  ...inFormats(findingFormats, "check", "new.mvs", "--as", "production"),
-  ["fmt", "--check", "new.mvs"],
-];
-
-/** These only repeat the errors of an invalid program. */
-const validProgramCommands = [
-  ...["shop", "shop.config", "shop.milvus"].map((path) => ["explain", "new.mvs", path]),
-  ...inFormats(["text", "markdown", "json"], "compare", "old.mvs", "new.mvs"),
-  ...inFormats(["text", "svg", "mermaid", "dot", "json"], "graph", "new.mvs"),
-  ...inFormats(reportFormats, "diff", "old.mvs", "new.mvs"),
-  ...inFormats(reportFormats, "upgrade", "new.mvs", "--to", "2.6.27"),
-  ["upgrade", "child.mvs", "--to", "2.6.27"],
-  ["images", "new.mvs"],
-  ...targets.map((target) => ["build", "new.mvs", "-t", target, "--out", target, "--check"]),
-  ["build", "old.mvs", "--out", "out", "--new-cluster"],
-  ["build", "new.mvs", "--out", "out", "--check"],
-  ["build", "new.mvs", "--out", "out"],
-  ["check", "new.mvs", "--fix", "--unsafe-fixes", "--as", "production"],
-];
-
 test("each command is tried, or reads no secret", () => {
   const tried = [...programCommands, ...validProgramCommands].map(([name]) => name);
   const triedBelow = ["import", "doctor", "apply", "status", "logs", "stop", "destroy"];
@@ -143,16 +125,6 @@ test("each command is tried, or reads no secret", () => {
     ["init", "lsp", "completion"],
   );
 });
-
-async function leaksOf(host, commandLines) {
-  const leaks = [];
-  for (const words of commandLines) {
-    const { exit, output, errors } = await milvuscOn(host, words);
-    expect(exit, errors).toBeLessThan(3);
-    leaks.push(...leaksIn(output + errors).map((leak) => `${words.join(" ")}: ${leak}`));
-  }
-  return leaks;
-}
 
 test.each(places)("$title in a program", async ({ name, around, prefix }) => {
   for (const [index, spelling] of spellings.entries()) {

@@ -119,6 +119,20 @@ describe("a Helm release", () => {
     expect(saved).not.toContain("hunter22");
   });
 
+  test("a value that only the release has is shown only if it is known to be public", async () => {
+    const more = {
+      extraEnv: [
+        { name: "COHERE_PROD", value: "hunter22" },
+        { name: "GOMEMLIMIT", value: "7654MiB" },
+      ],
+      extraConfigFiles: { "user.yaml": "log: { level: warn }\nplugin: { license: hunter22 }" },
+      annotations: { team: "hunter22" },
+    };
+    const { saved } = await examine({ installed: { ...values, ...more } });
+    for (const text of ["COHERE_PROD", "plugin.license", "7654MiB"]) expect(saved).toContain(text);
+    expect(saved).not.toContain("hunter22");
+  });
+
   test("a failed upgrade is reported, and the files are held against the revision before", async () => {
     const failed = {
       ...deployed,

@@ -95,6 +95,21 @@ test("a plan hides a value under any name that the user has chosen", async () =>
 });
 
 test.each([
+  "function.textEmbedding.providers.openai.url",
+  "FUNCTION_TEXTEMBEDDING_PROVIDERS_OPENAI_URL",
+  "TRACE_JAEGER_URL",
+  "ETCD_DISCOVERY",
+])(
+  "diff hides the address in %s, although the name is known, because its path can be a token",
+  async (name) => {
+    const addresses = ["old", "new"].map((word) => `https://example.com/v1/canary${word}`);
+    const { output } = await report(plants["a variable in a manifest"], name, addresses, "json");
+    expect(output).toMatch(/outage|restart/);
+    expect(output).not.toMatch(leak);
+  },
+);
+
+test.each([
   ["LOG_LEVEL", "debug", "warn"],
   ["MILVUS_CONF_PROXY_MAXNAMELENGTH", "255", "300"],
   ["GOMEMLIMIT", "4GiB", "6GiB"],
