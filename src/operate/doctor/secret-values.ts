@@ -10,7 +10,7 @@ import { isSettingSection } from "../../compiler/catalog/public-values.ts";
 import { readVariables } from "../../compiler/project/variables.ts";
 import { fieldsOf } from "../../compiler/read/fields.ts";
 import { isUnknownValue } from "../../compiler/read/secrets.ts";
-import { currentText } from "../../compiler/read/value.ts";
+import { currentText, resolvedOf } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { asYaml, listNamedValues, listUnknownValues, loadYaml } from "../../compiler/read/yaml.ts";
 import { referencesIn } from "../cluster/files.ts";
@@ -58,9 +58,7 @@ export function findSecretValues(
     .map(([name, { value }]) => [name, currentText(value)] as const);
   const allContainers = [...containers, ...outsiders];
   const settings = [
-    ...[...(view?.settings.values() ?? [])].flatMap(({ key, value }) =>
-      value.kind === "known" ? [[key, value.text] as const] : [],
-    ),
+    ...listWrittenSettings(view),
     ...allContainers.flatMap(({ variables }) => Object.entries(variables)),
   ];
 
@@ -140,6 +138,18 @@ function listNeededVariables(view: View | undefined): ReadonlySet<string> {
     ),
   ]);
   return new Set(referencesIn([name, volumes, networks, configs, workloads]));
+}
+
+/** Returns the Milvus keys and the variables that the files give a value. */
+function listWrittenSettings(view: View | undefined): readonly (readonly [string, string])[] {
+  const keys = [...(view?.settings.values() ?? [])].map(({ key, value }) => [key, value] as const);
+  const variables = (view?.workloads ?? []).flatMap((workload) =>
+    [...workload.variables].map(([name, { value }]) => [name, value] as const),
+  );
+  return [...keys, ...variables].flatMap(([name, value]) => {
+    const text = resolvedOf(value);
+    return text === undefined ? [] : [[name, text] as const];
+  });
 }
 
 function withoutFreeText(container: Container): unknown {

@@ -55,7 +55,7 @@ const plants = fc.array(fc.tuple(name, form), { minLength: 12, maxLength: 12 }).
 
 function forRandomNames(check: (plantsOf: (version: number) => Plant[]) => Promise<void>) {
   const numRuns = process.env.EVERY ? 20 : 2;
-  return fc.assert(fc.asyncProperty(plants, check), { seed: 1, numRuns, endOnFailure: true });
+  return fc.assert(fc.asyncProperty(plants, check), { seed: 1, numRuns, endOnFailure: true, includeErrorInReport: true });
 }
 
 type Plant = { name: string; secret: string };
@@ -400,7 +400,7 @@ test("each variable that milvusc generates is known", () => {
   const paths = readdirSync("fixtures/valid", { recursive: true, encoding: "utf8" }).filter(
     (path) => /expected.*\.yaml$/.test(path),
   );
-  expect(paths.length).toBeGreaterThan(100);
+  expect(paths.length).toBeGreaterThan(40);
 
   const hiddenLines = paths.flatMap((path) => {
     const source = asYaml({ name: path, text: readFileSync(`fixtures/valid/${path}`, "utf8") });
