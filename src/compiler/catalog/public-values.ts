@@ -33,11 +33,13 @@ const publicVariables = anyOf(String.raw`
   MINIO_(?:(?:ROOT_USER|ROOT_PASSWORD|ACCESS_KEY|SECRET_KEY)_FILE|\w+_PORT_NUMBER|DATA_DIR|DISTRIBUTED_NODES)
   (?:MINIO|RUSTFS)_(?:ADDRESS|CONSOLE_ADDRESS|VOLUMES|ERASURE_SET_DRIVE_COUNT|STORAGE_CLASS_STANDARD)
   RUSTFS_(?:(?:NEW_BUCKET_)?DURABILITY_MODE|OBS_LOG_DIRECTORY) WEED_(?:LEVELDB2_DIR|MASTER_MAINTENANCE_SCRIPTS)
+  WEED_GRPC_(?:CA|S3_CERT)
   KAFKA_(?:HEAP_OPTS|KRAFT_CLUSTER_ID|LOG4J_ROOT_LOGLEVEL)
   KAFKA_(?:CFG_)?(?:\w+_(?:BYTES|HOURS|MINUTES|MS|MESSAGES|FACTOR|PARTITIONS|REPLICAS|DIRS?)|MAX_REQUEST_SIZE)
   KAFKA_(?:CFG_)?(?:(?:ADVERTISED_)?LISTENERS|\w+_LISTENER_NAMES?|LISTENER_SECURITY_PROTOCOL_MAP|PROCESS_ROLES)
   KAFKA_(?:CFG_)?(?:CONTROLLER_QUORUM_VOTERS|ZOOKEEPER_CONNECT|(?:NODE|BROKER)_ID)
   PULSAR_MEM PULSAR_GC BOOKIE_MEM
+  (?:PULSAR_PREFIX_)?(?:advertisedAddress|clusterName|dbStorage_\w+Size\w*|zooKeeperSessionTimeoutMillis)
   (?:PULSAR_PREFIX_)?(?:maxMessageSize|nettyMaxFrameSizeBytes|defaultRetention(?:TimeInMinutes|SizeInMB))`);
 
 /** The fields of Kubernetes, Compose and the charts whose text is a name, an address or one of a few choices. */
@@ -70,7 +72,7 @@ const standardLabel = /^(?:app\.kubernetes\.io\/|helm\.sh\/chart$)/;
 
 /** These sections hold environment variables, or the keys of Milvus' configuration. */
 const settingSections = anyOf(String.raw`
-  env environment extraEnv(?:Vars|s)? envVars configData config USER_YAML (?:user|milvus|default)\.ya?ml`);
+  env environment extraEnv(?:Vars|s)? envVars configData USER_YAML (?:user|milvus|default)\.ya?ml`);
 
 /** A switch, a level of logging, a small number or an amount with its unit cannot be a secret under any name. */
 const harmlessValue = anyOf(String.raw`
@@ -87,8 +89,19 @@ const publicForms: readonly (readonly [name: RegExp, value: RegExp])[] = [
   ],
 ];
 
-export function isSettingSection(key: string): boolean {
-  return settingSections.test(key);
+/** Returns whether this key, below the key `parent`, has environment variables or the keys of Milvus. */
+export function isSettingSection(key: string, parent = ""): boolean {
+  if (key === "config") return parent === "spec";
+  // In Compose, the keys of these sections are names.
+  return (
+    settingSections.test(key) && !/^(?:services|volumes|networks|configs|secrets)$/.test(parent)
+  );
+}
+
+/** Returns the variable or Milvus key at this path of Helm values or of an object, or "" for a section of them. */
+export function settingAt(path: readonly string[]): string | undefined {
+  const section = path.findIndex((key, index) => isSettingSection(key, path[index - 1]));
+  return section === -1 ? undefined : path.slice(section + 1).join(".");
 }
 
 /**

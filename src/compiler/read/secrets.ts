@@ -6,7 +6,7 @@ import { kindToHide, type NameKind } from "../../base/diagnostics/secrets/names.
 import { type SecretRange, secretParts } from "../../base/diagnostics/secrets/range.ts";
 import { type SourceFile, textOfSpan } from "../../base/text/source.ts";
 import { isKnownSetting, isSettingSection } from "../catalog/public-values.ts";
-import { entriesAt, get, textAt, type YamlNode } from "./node.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "./node.ts";
 import { outlineOf } from "./outline.ts";
 
 /** Returns the documents of a text, or undefined if it is no YAML. */
@@ -138,17 +138,17 @@ export function settingValuesIn(
     if (pairName !== undefined && (name !== undefined || variableName.test(pairName))) {
       if (value) visit(value, isSettingSection(pairName) ? "" : pairName, pairName);
     } else if (node.items) for (const item of node.items) visit(item, name, "-");
-    else if (node.fields) visitMap(node, name);
+    else if (node.fields) visitMap(node, name, key);
     else if (node.value !== null) visitScalar(node, name, key);
   };
 
-  const visitMap = (node: YamlNode, name: string | undefined): void => {
+  const visitMap = (node: YamlNode, name: string | undefined, parent: string): void => {
     for (const [key, value] of entriesAt(node)) {
       // A workload can take each entry of a ConfigMap as a variable.
       if (key === "data" && textAt(node, "kind") === "ConfigMap")
         for (const [entry, text] of entriesAt(value))
-          visit(text, fileName.test(entry) ? nameBelow(undefined, entry) : entry, entry);
-      else visit(value, nameBelow(name, key), key);
+          visit(text, isFile(entry, text) ? nameBelow(undefined, entry, key) : entry, entry);
+      else visit(value, nameBelow(name, key, parent), key);
     }
   };
 
@@ -185,13 +185,27 @@ export function settingValuesIn(
       );
   };
 
-  for (const document of parse(source) ?? outlineOf(source))
+  for (const document of parse(source) ?? outlineOf(source)) {
     visit(document, isSettings && !get(document, "kind") ? "" : undefined);
+    for (const content of listMountedSettings(document)) visit(content, "");
+  }
   return [...values.values()];
 }
 
-function nameBelow(name: string | undefined, key: string): string | undefined {
-  if (!name && isSettingSection(key)) return "";
+function isFile(entry: string, text: YamlNode): boolean {
+  return fileName.test(entry) || String(text.value).startsWith("#!");
+}
+
+/** Returns the texts that a Compose file mounts as configuration files of Milvus. */
+function listMountedSettings(document: YamlNode): readonly YamlNode[] {
+  return entriesAt(document, "services")
+    .flatMap(([, service]) => itemsAt(service, "configs"))
+    .filter((mount) => /\/(?:user|milvus|default)\.yaml$/.test(textAt(mount, "target") ?? ""))
+    .flatMap((mount) => get(document, "configs", textAt(mount, "source") ?? "", "content") ?? []);
+}
+
+function nameBelow(name: string | undefined, key: string, parent: string): string | undefined {
+  if (!name && isSettingSection(key, parent)) return "";
   if (name === undefined) return variableName.test(key) ? key : undefined;
   return name === "" || key === "" ? name + key : `${name}.${key}`;
 }

@@ -13,7 +13,7 @@ import { type SecretRange, secretParts } from "../../base/diagnostics/secrets/ra
 import { editDistance } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isKnownSetting, isSettingSection } from "../catalog/public-values.ts";
+import { isKnownSetting, settingAt } from "../catalog/public-values.ts";
 import { lex } from "./lex.ts";
 import { closes, endOf, isBelow, opens } from "./tokens.ts";
 
@@ -136,17 +136,16 @@ function unknownOverrides(
 ): readonly SecretRange[] {
   const path = key
     ? contentOf(key)
-        .replace(/\[?\w+\.yaml\]?/, ".config")
+        .replace(/\[?\w+\.yaml\]?/, ".USER_YAML")
         .split(/[.[\]]+/)
     : [];
-  const section = path.findIndex(isSettingSection);
-  if (section === -1) return [];
+  const name = settingAt(path.filter((part) => part !== ""));
+  if (name === undefined) return [];
 
   const isPublicLine = (value: IToken): boolean => {
-    const [, name, rest = ""] = /^ *([\w.-]+):(?: (.*))?$/.exec(contentOf(value)) ?? [];
-    return value.image === "lines" || (name !== undefined && isKnownSetting(name, rest));
+    const [, key, rest = ""] = /^ *([\w.-]+):(?: (.*))?$/.exec(contentOf(value)) ?? [];
+    return value.image === "lines" || (key !== undefined && isKnownSetting(key, rest));
   };
-  const name = path.slice(section + 1).join(".");
   return unknownAmong(
     text,
     name,

@@ -64,7 +64,7 @@ test.each([
   'variables { A env B "«c»"; D secret e "f"; G=«h»; "I=«j»"; image "«k»" }; image "l"',
   'config { log.format json; plugin.key "«a»", "«b»"; knowhere.size 2048; credential.a.b «2048» }',
   'config file "user.yaml" { proxy.maxNameLength 2048; own «a» }; env LICENSE "«b»"',
-  'set standalone.extraEnv "«[{ name: A, value: b }]»"; set config.own "«c»"; set config.log.format "json"',
+  'set standalone.extraEnv "«[{ name: A, value: b }]»"; set spec.config.own "«c»"; set spec.config.log.format "json"',
   'variables {\n// OLD_LICENSE "«a»"\n}',
   'network auth internal { members token, proxy }; allow secret-in-config "why"; pull-secret hub',
   'set minio.secretKey "«a»"; passwords "p.yaml" minio.secretKey, minio.accessKey',
@@ -83,6 +83,8 @@ test.each([
   "extraEnv:\n  - { name: A, value: «b» }\n  - { name: C, valueFrom: { secretKeyRef: { name: d, key: e } } }",
   "kind: ConfigMap\ndata:\n  A: «b»\n  run.sh: echo\n  user.yaml: |\n    own: { c: «d» }\n    log: { format: json }",
   "spec: { config: { own: [«a»], minio: { bucketName: b } } }\nenvironment: production",
+  "services: { env: { image: a, configs: [{ source: b, target: /milvus/configs/user.yaml }] } }\nconfigs:\n  b:\n    content: |\n      own: «c»\n  user.yaml: { file: d }",
+  "networks: { a: { ipam: { config: [{ subnet: 10.0.0.0/24 }] } } }",
   "environment:\n  LICENSE: «a»\n  TZ: UTC\nimage: [unclosed",
 ])("in YAML: %j", (example) => expectStars(example, loadYaml));
 

@@ -55,7 +55,12 @@ const plants = fc.array(fc.tuple(name, form), { minLength: 12, maxLength: 12 }).
 
 function forRandomNames(check: (plantsOf: (version: number) => Plant[]) => Promise<void>) {
   const numRuns = process.env.EVERY ? 20 : 2;
-  return fc.assert(fc.asyncProperty(plants, check), { seed: 1, numRuns, endOnFailure: true, includeErrorInReport: true });
+  return fc.assert(fc.asyncProperty(plants, check), {
+    seed: 1,
+    numRuns,
+    endOnFailure: true,
+    includeErrorInReport: true,
+  });
 }
 
 type Plant = { name: string; secret: string };
@@ -74,7 +79,7 @@ function clusterFiles(target: string, [a, b, c, d, e, f, g]: Plant[], file = "cl
   ];
   const overrides = {
     helm: `set attu.extraEnv "[{ name: ${e.name}, value: '${e.secret}' }]"; values "${file}.values.yaml"`,
-    operator: `set config.knowhere.${e.name} "${e.secret}"; values "${file}.values.yaml"`,
+    operator: `set spec.config.knowhere.${e.name} "${e.secret}"; values "${file}.values.yaml"`,
   };
   const values = {
     helm: `standalone: { extraEnv: [${item(f)}] }\netcd: { extraEnvVars: [${item(g)}] }\n`,
@@ -142,6 +147,9 @@ describe.each(targets)("a cluster file for %s", (target) => {
     }));
 });
 
+const etcdCommand =
+  "etcd -advertise-client-urls=http://etcd:2379 -listen-client-urls http://0.0.0.0:2379 --data-dir /etcd";
+
 function composeFiles([a, b, c, d, e, f, g, h, i]: Plant[]) {
   return {
     "compose.yaml": `name: work
@@ -149,7 +157,7 @@ x-shared: &shared { ${pair(a)} }
 services:
   etcd:
     image: quay.io/coreos/etcd:v3.5.25
-    command: etcd -advertise-client-urls=http://etcd:2379 -listen-client-urls http://0.0.0.0:2379 --data-dir /etcd
+    command: ${etcdCommand}
     environment: ["${b.name}=${b.secret}"]
     volumes: [etcd:/etcd]
   standalone:
@@ -320,9 +328,12 @@ test("the doctor saves no secret of the files or the containers, and still sees 
       const milvus = inspected("standalone", "milvusdb/milvus:v2.6.27", {
         command: ["milvus", "run", "standalone"],
         env: [...env, "ETCD_ENDPOINTS=etcd:2379", "COMMON_STORAGETYPE=local"],
+        Mounts: [{ Type: "volume", Name: "work_milvus", Destination: "/var/lib/milvus" }],
       });
       const etcd = inspected("etcd", "quay.io/coreos/etcd:v3.5.25", {
         env: [`${b.name}=${b.secret}`],
+        command: etcdCommand.split(" "),
+        Mounts: [{ Type: "volume", Name: "work_etcd", Destination: "/etcd" }],
       });
       const secrets = [...plantsOf(1).slice(0, 9), ...more].map(({ secret }) => secret);
       const log = [`[ERROR] etcd:2379 rejects ${secrets.join(" ")}`];
@@ -415,6 +426,5 @@ test("each variable that milvusc generates is known", () => {
         : [],
     );
   });
-  // The fixtures set these themselves.
   expect([...new Set(hiddenLines)].sort()).toEqual([]);
 });

@@ -69,7 +69,7 @@ test.each([
   ],
   ['join "shared"', standalone({}, { networks: { default: { name: "shared", external: true } } })],
   ['join "work_default"', standalone({}, { networks: { default: { enable_ipv6: true } } })],
-  ['NOTE "a \\" } > $b"', milvus({ environment: { NOTE: 'a " } > $$b' } })],
+  ['GOGC "a \\" } > $b"', milvus({ environment: { GOGC: 'a " } > $$b' } })],
   ["querynode x2", distributed()],
   ['roles { image "registry.example.com/milvus:v2.4.24" }', distributed()],
 ])("the program has %s", async (words, text) => {
@@ -115,7 +115,7 @@ test("no password reaches the program or the report", async () => {
 
 test("a value that cannot be written is reported, and the rest is imported", async () => {
   const { program, report } = await imported(
-    file(milvus({ environment: { PROXY_MAXNAMELENGTH: "long", NOTE: "a\nb" } })),
+    file(milvus({ environment: { PROXY_MAXNAMELENGTH: "long", GOGC: "a\nb" } })),
   );
   expect(program).not.toMatch(/config|variables/);
   expect(report.match(/^\S.*\n(?: .*\n)*? .*maxNameLength.*/im)?.[0]).toMatchSnapshot();

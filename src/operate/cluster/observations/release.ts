@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import { placeholder } from "../../../base/diagnostics/secrets/hide.ts";
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { isPublicField, isSettingSection } from "../../../compiler/catalog/public-values.ts";
+import { isPublicField, settingAt } from "../../../compiler/catalog/public-values.ts";
 import { passwordKeysIn, userFilePath } from "../../../compiler/model/own-values.ts";
 import { parseQuantity } from "../../../compiler/model/quantity.ts";
 import {
@@ -159,7 +159,7 @@ function isPublicAt(path: KeyPath, value: unknown): boolean {
 
 /** An item of `extraEnv` has its name in the path, before `value`. */
 function variablePath(path: KeyPath): KeyPath {
-  return path.at(-1) === "value" && path.some(isSettingSection) ? path.slice(0, -1) : path;
+  return path.at(-1) === "value" && settingAt(path) !== undefined ? path.slice(0, -1) : path;
 }
 
 function isSecretAt(path: KeyPath, value: unknown): boolean {

@@ -6,7 +6,7 @@
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { choosesDataPlace } from "../../../compiler/catalog/data-names.ts";
-import { isSettingSection } from "../../../compiler/catalog/public-values.ts";
+import { settingAt } from "../../../compiler/catalog/public-values.ts";
 import { userFilePath } from "../../../compiler/model/own-values.ts";
 import {
   isSamePath,
@@ -150,8 +150,7 @@ function namesOfPasswords(path: KeyPath, value: unknown, isInGit: GitTest): stri
   if (/\.ya?ml$/.test(name)) return inFile(name, text, isInGit);
   if (variableReference.test(text)) return [];
 
-  const section = path.findIndex(isSettingSection);
-  const setting = section === -1 ? "" : path.slice(section + 1).join(".");
+  const setting = settingAt(path) ?? "";
   const mayBeSecret = setting !== "" && isUnknownOutsideGit(setting, text, isInGit);
   return mayBeSecret || holdsSecret(path.join("."), text) ? [name] : [];
 }
