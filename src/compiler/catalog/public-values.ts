@@ -15,7 +15,7 @@ function anyOf(names: string): RegExp {
 
 /**
  * The variables that milvusc generates or reads, and those of Go, Java and the stores. Milvus keys and etcd options are
- * looked up in the catalog.
+ * looked up in the catalog. `is` is the entry of the ConfigMap in which the data check records the stores.
  */
 const publicVariables = anyOf(String.raw`
   TZ LANG LC_ALL PATH LD_LIBRARY_PATH LD_PRELOAD SSL_CERT_(?:DIR|FILE) NODE_EXTRA_CA_CERTS POD_(?:NAME|INDEX|IP)
@@ -25,7 +25,7 @@ const publicVariables = anyOf(String.raw`
   DEPLOY_MODE LOCAL_STORAGE_SIZE MEM_LIMIT METRICS_PORT MILVUSCONF MILVUS_SERVER_LABEL_RESOURCE_GROUP
   KNOWHERE_GPU_MEM_POOL_SIZE WOODPECKER_CLIENT_QUORUM_QUORUM_BUFFER_POOLS
   (?:\w+_)?MILVUS_(?:UR[IL]|HOST|HOSTNAME|ADDR|ADDRESS|ENDPOINT|SERVER|PORT|SECURE|SSL|TLS) MILVUS_USER(?:NAME)?
-  DATA_CHECK(?:_(?:AFRESH|CA|DOES|RECORDED|SECONDS|STORES))? MILVUSC_COMMAND COMMAND_TO_DELETE
+  DATA_CHECK(?:_(?:AFRESH|CA|DOES|RECORDED|SECONDS|STORES))? is MILVUSC_COMMAND COMMAND_TO_DELETE
   HAPROXY_CFG HEAL_(?:SCRIPT|SERVICE) RETENTION_SCRIPT GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH
   ATTU_(?:AUTH_MODE|DB_PATH|LOG_LEVEL) (?:ROOT_CERT|CERT_CHAIN|PRIVATE_KEY)_PATH ETCDCTL_(?:API|ENDPOINTS)
   CLUSTER_(?:ID|NAME) NODE_NAME ADVERTISE_(?:GOSSIP|SERVICE)_ADDR (?:SERVICE_)?SEEDS STORAGE_TYPE ZOOKEEPER_SERVERS
@@ -153,6 +153,9 @@ export function isPublicField(path: readonly string[], text: string): boolean {
   return amount.test(text) && amountField.test(field);
 }
 
+/** Their entries are the paths of certificates, the names of servers, and the formats of the access log. */
+const publicMaps = anyOf("tls.clusters grpc.clusters proxy.accessLog.formatters");
+
 function isKnownName(name: string): boolean {
   if (publicVariables.test(name)) return true;
 
@@ -162,7 +165,11 @@ function isKnownName(name: string): boolean {
 
   // The address of a model provider or a tracing service can have a token in its path.
   const key = findInAnyLine(name);
-  return key !== undefined && key.type !== "map" && !key.name.endsWith(".url");
+  return (
+    key !== undefined &&
+    (key.type !== "map" || publicMaps.test(key.name)) &&
+    !key.name.endsWith(".url")
+  );
 }
 
 /** Milvus and the data check also read a key from a variable with their own prefix. */

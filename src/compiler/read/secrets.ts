@@ -185,7 +185,9 @@ export function settingValuesIn(
       );
   };
 
-  for (const document of parse(source) ?? outlineOf(source)) {
+  // A text within the file may be a script, whose assignments are no variables of a container.
+  const isOutlined = level === 1 || isSettings || /^[ \t]*(?:extraE|e)nv\w*:/m.test(source.text);
+  for (const document of parse(source) ?? (isOutlined ? outlineOf(source) : [])) {
     visit(document, isSettings && !get(document, "kind") ? "" : undefined);
     for (const content of listMountedSettings(document)) visit(content, "");
   }

@@ -94,7 +94,7 @@ export function findSecretValues(
   const ofImages = new Set(allContainers.flatMap(({ inherited = [] }) => inherited));
   const unknown = [
     ...inDotenv.flatMap(([name, value]) => (isPublicInDotenv(name, value) ? [] : value)),
-    ...yamlFiles.flatMap(listUnknownValues),
+    ...yamlFiles.flatMap(listUnknownValues).map((text) => text.replaceAll("$$", "$")),
     ...settings.flatMap(([name, value]) =>
       isUnknownVariable(name, value) && !ofImages.has(name) ? value : [],
     ),

@@ -58,7 +58,7 @@ export async function proveProgram(
   const variant = isBelow ? variantOf(files.old[0]) : undefined;
   const name = [resolvedOf(before.place.project), variant].filter(Boolean).join("-");
   const sharing = isBelow ? importer.inPlace.sharingOf(before, files, given) : undefined;
-  const isInGit = createGitTest(before, files.checkout);
+  const isInGit = createGitTest(before, files.checkout.readTracked);
   const written = decompile(view, { name, given, purpose: "import", importer, sharing, isInGit });
   const obstacles = [...unclear, ...written.obstacles];
   if (obstacles.length > 0) return obstacles;

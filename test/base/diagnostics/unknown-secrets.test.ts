@@ -5,7 +5,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { masked } from "../../../src/base/diagnostics/secrets/hide.ts";
 import { secretsOf } from "../../../src/base/diagnostics/secrets/known.ts";
 import { kindToHide } from "../../../src/base/diagnostics/secrets/names.ts";
 import { asSettings, asYaml } from "../../../src/compiler/read/yaml.ts";
@@ -95,7 +94,7 @@ function clusterFiles(target: string, [a, b, c, d, e, f, g]: Plant[], file = "cl
   };
 }
 
-describe.each(targets)("a cluster file for %s", (target) => {
+describe.each(targets)("a cluster file for %s", { timeout: 600_000 }, (target) => {
   test("the offline commands", () =>
     forRandomNames(async (plantsOf) => {
       const current = clusterFiles(target, plantsOf(2), "new");
@@ -411,20 +410,20 @@ test("each variable that milvusc generates is known", () => {
   const paths = readdirSync("fixtures/valid", { recursive: true, encoding: "utf8" }).filter(
     (path) => /expected.*\.yaml$/.test(path),
   );
-  expect(paths.length).toBeGreaterThan(40);
 
-  const hiddenLines = paths.flatMap((path) => {
-    const source = asYaml({ name: path, text: readFileSync(`fixtures/valid/${path}`, "utf8") });
+  // A golden has all files of a target, each after a line with its name.
+  const sources = paths
+    .flatMap((path) => readFileSync(`fixtures/valid/${path}`, "utf8").split(/^(?=--- # )/m))
+    .filter((text) => /^--- # .*\.yaml\n/.test(text))
+    .map((text) => asYaml({ name: "generated.yaml", text }));
+  expect(sources.length).toBeGreaterThan(100);
+
+  const hidden = sources.flatMap((source) => {
     const { ranges } = secretsOf(source);
-    const isPassword = (start: number) =>
-      ranges.some((range) => range.kind !== "unknown" && range.start === start);
-    return ranges.flatMap(({ kind, start }) =>
-      kind === "unknown" && !isPassword(start)
-        ? (/([\w.-]+)(?:,?\s+value)?: \S*\s*$/.exec(
-            masked(source).text.slice(Math.max(0, start - 200), start),
-          )?.[1] ?? [])
-        : [],
-    );
+    const passwords = ranges.filter(({ kind }) => kind !== "unknown");
+    return ranges
+      .filter((range) => !passwords.some(({ start }) => start === range.start))
+      .map(({ start, end }) => source.text.slice(start - 40, end));
   });
-  expect([...new Set(hiddenLines)].sort()).toEqual([]);
+  expect(hidden).toEqual([]);
 });

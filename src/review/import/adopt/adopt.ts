@@ -35,7 +35,7 @@ export async function adopt(
   const wanted = adopter.wanted(written.values, view);
   const isDefault = adopter.defaultsOf(view);
   const chosen = withoutLeaves(wanted, isDefault);
-  const isInGit = createGitTest(view, files.checkout);
+  const isInGit = createGitTest(view, files.checkout.readTracked);
   const passwords = passwordsIn(chosen, view, isInGit);
   const unread = unreadObstacles(view);
   // Nothing restarts, so data inside a pod is only a warning.

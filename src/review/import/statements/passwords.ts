@@ -2,13 +2,13 @@
 
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import { isPublicValue, namesSecret } from "../../../base/diagnostics/secrets/names.ts";
+import type { SourceFile } from "../../../base/text/source.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { isLoopback } from "../../../compiler/model/queries.ts";
 import { isUnknownValue } from "../../../compiler/read/secrets.ts";
 import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
-import type { Checkout } from "../importer.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
 import { fixedText, reference, secretOf, sharedReference, variableOf } from "./values.ts";
 
@@ -21,14 +21,17 @@ export function isConfidential(name: string, value: Value): boolean {
 }
 
 /** Returns a test of whether Git has a value in one of the deployment's files. Such a value is no secret. */
-export function createGitTest(view: View, checkout: Checkout): (text: string) => boolean {
+export function createGitTest(
+  view: View,
+  readTracked: (source: SourceFile) => string,
+): (text: string) => boolean {
   const spans = [
     ...view.workloads.flatMap(({ variables }) => [...variables.values()].map(({ at }) => at)),
     ...[...view.settings.values()].flatMap(({ at }) => at ?? []),
   ];
   const sources = [...new Set([...view.files, ...spans].map(({ source }) => source))];
   const isTracked = (line: string): boolean =>
-    sources.some((source) => checkout.readTracked(source).includes(line.trim()));
+    sources.some((source) => readTracked(source).includes(line.trim()));
   return (text) => text.split("\n").every(isTracked);
 }
 
