@@ -289,6 +289,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit",
       "src/compiler/survival/topology.ts",
       "src/review/changes",
+      "src/review/guard",
       "src/review/readers",
       "src/review/repository",
       "src/review/targets.ts",

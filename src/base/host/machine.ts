@@ -23,6 +23,8 @@ export interface Limits {
   readonly cwd?: string | undefined;
   /** Interrupts the program as Ctrl-C would, so that it can clean up. */
   readonly signal?: AbortSignal | undefined;
+  /** Ends the program as its time limit would. */
+  readonly kill?: AbortSignal | undefined;
   /** The program gets our standard input and standard error, so that it can ask the user. */
   readonly isInteractive?: boolean;
   /** Gets all that the program prints, which is then neither kept nor limited. */
@@ -209,7 +211,7 @@ function run(
   program: string,
   words: readonly string[],
   searched: string,
-  { seconds, bytes, onLine, input, variables, cwd, signal, isInteractive, onText }: Limits,
+  { seconds, bytes, onLine, input, variables, cwd, signal, kill, isInteractive, onText }: Limits,
 ): Promise<Ended> {
   return new Promise((resolve) => {
     const env = { ...process.env, ...variables, ...toolVariables, PATH: searched };
@@ -222,7 +224,9 @@ function run(
     if (child === undefined) return resolve({ status: "missing", output: "", errors: "" });
 
     const interrupt = (): void => void child.kill("SIGINT");
+    const giveUp = (): void => end("late");
     signal?.addEventListener("abort", interrupt);
+    kill?.addEventListener("abort", giveUp);
     // A program that ends before it has read its input says why in its exit code.
     child.stdin?.on("error", () => undefined).end(input);
     const texts = { stdout: "", stderr: "" };
@@ -230,13 +234,14 @@ function run(
     const end = (status: Ended["status"]): void => {
       clearTimeout(timer);
       signal?.removeEventListener("abort", interrupt);
+      kill?.removeEventListener("abort", giveUp);
       // A plugin that the program has started may still hold the pipes, so they are not waited for.
       if (typeof status !== "number") child.kill("SIGKILL");
       child.stdout?.destroy();
       child.stderr?.destroy();
       resolve({ status, output: texts.stdout, errors: texts.stderr });
     };
-    const timer = seconds === Infinity ? undefined : setTimeout(() => end("late"), seconds * 1000);
+    const timer = seconds === Infinity ? undefined : setTimeout(giveUp, seconds * 1000);
     for (const name of ["stdout", "stderr"] as const) {
       if (onText !== undefined) {
         readWholeLines(child[name], (text) => onText(text, name) || end("long"));

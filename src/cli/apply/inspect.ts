@@ -8,14 +8,16 @@ import type { Project } from "../../operate/cluster/docker/project.ts";
 import { listNamespace } from "../../operate/cluster/kubernetes/listing.ts";
 import { readKubeContext } from "../../operate/cluster/kubernetes/login.ts";
 import { type Environment, Failure, Interruption } from "../../operate/cluster/tools.ts";
+import { watchCalls } from "../../operate/cluster/waiting.ts";
 import { generated } from "../../review/changes/files/snapshot.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { type BuildRequest, selectFolders } from "../../review/guard/request.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";
-import { type CompiledBuild, compileBuild, isBuildable } from "../build/compile.ts";
+import { type CompiledBuild, isBuildable } from "../build/compile.ts";
 import { type Call, exitCodes, retyped } from "../command.ts";
 import { withPrograms } from "../selection.ts";
+import { compileCluster, selectionOf } from "./compile.ts";
 import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
 import { rejectEngine } from "./options.ts";
 import { Output } from "./output.ts";
@@ -28,15 +30,20 @@ export async function inspectCluster(
   work: (cluster: Inspected, output: Output) => Promise<number>,
 ): Promise<number> {
   // As in `build --check`, nothing is written, and the cluster file is not compared with earlier output.
-  const call = retyped(await withPrograms(typed, { isLive: true }), { options: { check: "" } });
-  const output = new Output(call.host, []);
+  const given = retyped(await withPrograms(typed, { isLive: true }), { options: { check: "" } });
+  const output = new Output(given.host, []);
+  const { user } = computer;
+  const { machine } = watchCalls(computer.machine, user.interruption, (text) => output.error(text));
 
   try {
-    const environment = readEnvironment(call, computer, output);
-    const compiled = await compileBuild(call);
-    if (compiled === undefined || !(await isBuildable(call, compiled))) return exitCodes.errors;
+    const environment = readEnvironment(given, { machine, user }, output);
+    const program = await compileCluster(given);
+    if (program === undefined) return exitCodes.errors;
+    const { call, compiled } = program;
+    if (!(await isBuildable(call, compiled))) return exitCodes.errors;
 
     const [only, another] = listChoices(compiled.request);
+    if (only !== undefined) output.selection = selectionOf(typed, call, only.folder);
     const cluster =
       only !== undefined && another === undefined && isKubernetes(only.entry.name)
         ? await openInNamespace(call, only, environment, output)

@@ -12,7 +12,6 @@ import { createLogHider } from "../../operate/doctor/redact.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, exitCodes, retyped, UsageError } from "../command.ts";
 import { inspectCluster } from "./inspect.ts";
-import { repeatSelection } from "./options.ts";
 import type { Output } from "./output.ts";
 
 /** Returns the exit code of `milvusc logs`. */
@@ -23,8 +22,7 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
     throw new UsageError(`expected one component, but got "${name}" and "${another}"`);
 
   const call = retyped(typed, { operands: typed.operands.filter(isPath) });
-  const status = ["milvusc status", ...repeatSelection(call)].join(" ");
-  const advice = `To see the state of the cluster, run \`${status}\`.`;
+  const advice = "To see the state of the cluster, run `milvusc status`.";
 
   return await inspectCluster(call, { machine, user }, async (cluster, output) => {
     const { components, listLogCommands } = await cluster.readComponents();

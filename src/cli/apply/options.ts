@@ -1,5 +1,3 @@
-/** The options of the commands that work on one running cluster. */
-import { pathWord } from "../../base/text/shell.ts";
 import { parseDuration } from "../../compiler/model/quantity.ts";
 import { type Call, type Option, targetOption, UsageError } from "../command.ts";
 
@@ -57,16 +55,6 @@ export const procedureOptions: readonly Option[] = [
     summary: "delete the rollback copies and old data left by upgrades and migrations",
   },
 ];
-
-/** Returns the operands and options that have chosen the cluster, quoted for a shell. */
-export function repeatSelection(call: Call): readonly string[] {
-  const options = repeatOptions(call, ["cluster", "target", "out", "context", "root", "engine"]);
-  return [...call.operands.map(pathWord), ...options];
-}
-
-export function repeatOptions(call: Call, names: readonly string[]): readonly string[] {
-  return names.flatMap((name) => call.values(name).map((value) => `--${name} ${pathWord(value)}`));
-}
 
 const weekSeconds = 7 * 24 * 3600;
 

@@ -8,6 +8,7 @@ import type { SourceFile } from "../../base/text/source.ts";
 import type { Printer } from "../../operate/apply/flow/request.ts";
 import type { Cause, Progress, Refusal } from "../../operate/apply/installer.ts";
 import { renderRefusals } from "../../operate/apply/render.ts";
+import { type Selection, withSelection } from "../../operate/cluster/advice.ts";
 import { Failure } from "../../operate/cluster/tools.ts";
 import { styleOf } from "../compiler.ts";
 
@@ -18,6 +19,8 @@ const emptyOrId = /^(?:[\da-f]{12,})?$/;
 
 export class Output implements Printer {
   readonly style: PrettyStyle;
+  /** Set once the cluster is chosen. */
+  selection: Selection = {};
   readonly #host: Host;
   readonly #sources: SourceFile[];
   /** Whether standard output is kept for JSON or Markdown. */
@@ -43,16 +46,21 @@ export class Output implements Printer {
     return hideSecrets(text, this.#sources);
   }
 
+  /** Returns the text as it's printed: without secrets, and with commands that work on this cluster. */
+  prepare(text: string): string {
+    return this.hide(withSelection(text, this.selection));
+  }
+
   print(text: string): void {
     this.#isAfterEmptyLine = /(?:^|\n)\n$/.test(text);
     this.clearProgress();
-    if (this.#hasDocument) this.#host.writeError(this.hide(text));
-    else this.#host.writeOutput(this.hide(text));
+    if (this.#hasDocument) this.#host.writeError(this.prepare(text));
+    else this.#host.writeOutput(this.prepare(text));
   }
 
   error(text: string): void {
     this.clearProgress();
-    this.#host.writeError(this.hide(text));
+    this.#host.writeError(this.prepare(text));
   }
 
   refusals(refusals: readonly Refusal[]): void {

@@ -1,8 +1,9 @@
 /** Turns the command line of `apply` and `destroy` into what the operating part takes. */
+
 import { renderNotice } from "../../base/diagnostics/notice.ts";
-import { pathWord } from "../../base/text/shell.ts";
 import type { Builder, ProcedureOption, Request } from "../../operate/apply/flow/request.ts";
 import { renderBriefly } from "../../operate/apply/wording/warnings.ts";
+import { adviseCommand, repeatChoice, type Selection } from "../../operate/cluster/advice.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
 import { writeFolders } from "../build/folders.ts";
 import { printLines } from "../build/report.ts";
@@ -10,9 +11,9 @@ import { type Call, UsageError } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
 import { limitsOf } from "../diff/fail-on.ts";
 import { tokenOf } from "../doctor/client.ts";
-import { procedureOptions, repeatOptions, repeatSelection } from "./options.ts";
+import { procedureOptions } from "./options.ts";
 
-export function readRequest(call: Call): Request {
+export function readRequest(call: Call, selection: Selection): Request {
   return {
     procedure: chooseProcedure(call),
     isDryRun: call.has("dry-run"),
@@ -22,7 +23,7 @@ export function readRequest(call: Call): Request {
     setsRootPassword: call.has("set-root-password"),
     hasOwnTimeout: call.has("timeout"),
     token: tokenOf(call),
-    selection: repeatSelection(call),
+    selection,
   };
 }
 
@@ -48,12 +49,8 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
       await report(host, inFull);
       if (inFull.length > 0) host.writeError("\n");
 
-      const check = [
-        "milvusc check",
-        ...call.operands.map(pathWord),
-        ...repeatOptions(call, ["cluster", "target", "root"]),
-      ];
-      host.writeError(renderBriefly(brief, check.join(" "), styleOf(host, host.errors)));
+      const check = adviseCommand({ check: repeatChoice("check", call) }, "check");
+      host.writeError(renderBriefly(brief, check, styleOf(host, host.errors)));
       printLines(
         host,
         warnings.map((warning) => `warning: ${renderNotice(warning)}`),

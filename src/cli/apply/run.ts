@@ -7,7 +7,6 @@ import { applyCluster } from "../../operate/apply/flow/apply.ts";
 import { readEarlierCluster } from "../../operate/apply/flow/changed-meaning.ts";
 import { stopCluster } from "../../operate/apply/flow/destroy.ts";
 import { createDoctor } from "../../operate/apply/flow/doctor.ts";
-import type { Request } from "../../operate/apply/flow/request.ts";
 import type { Session } from "../../operate/apply/flow/session.ts";
 import { openInstaller } from "../../operate/apply/installers.ts";
 import {
@@ -17,12 +16,14 @@ import {
   renderMarkdownReport,
 } from "../../operate/apply/report.ts";
 import { Failure, Interruption } from "../../operate/cluster/tools.ts";
-import { planFolders } from "../build/folders.ts";
+import { watchCalls } from "../../operate/cluster/waiting.ts";
+import { planCompiled } from "../build/folders.ts";
 import { type Call, exitCodeOf, retyped, workspaceOf } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
+import { compileCluster, selectionOf } from "./compile.ts";
 import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
-import { type OpenCluster, openPlanned, withRecoveredVariables } from "./open.ts";
+import { openPlanned, withRecoveredVariables } from "./open.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, createBuilder, readRequest } from "./request.ts";
 
@@ -59,20 +60,18 @@ async function runSession(
   computer: Computer,
   work: (session: Session) => Promise<Outcome>,
 ): Promise<number> {
-  const call = await withPrograms(typed, { isLive: true });
-  const format = call.value("format") ?? "pretty";
-  const output = new Output(call.host, [], format !== "pretty");
+  const given = await withPrograms(typed, { isLive: true });
+  const format = given.value("format") ?? "pretty";
+  const output = new Output(given.host, [], format !== "pretty");
   const report: Report = { outcome: "failed", folder: ".", refusals: [] };
 
   try {
     // `destroy` installs nothing, and a rollback is meant to change the version that the earlier files have.
-    const checksPins = work === applyCluster && !call.has("rollback");
-    const environment = readEnvironment(call, computer, output);
-    const planned = await planFolders(call, checksPins);
-    const opened = planned && (await openPlanned(call, planned, environment, output));
+    const checksPins = work === applyCluster && !given.has("rollback");
+    const opened = await openSession(typed, given, computer, { output, report, checksPins });
     if (opened === undefined) report.failure = "the cluster file couldn't be built";
     else {
-      const session = await createSession(call, readRequest(typed), opened, output, report);
+      const { call, session } = opened;
       const { installer, built } = session;
       report.subject = installer.subject;
       report.folder = installer.folder ?? built.folder;
@@ -94,29 +93,44 @@ async function runSession(
   }
 
   const render = format === "json" ? renderJsonReport : renderMarkdownReport;
-  if (format !== "pretty") call.host.writeOutput(render(report, (text) => output.hide(text)));
+  if (format !== "pretty") given.host.writeOutput(render(report, (text) => output.prepare(text)));
   if (report.outcome === "interrupted") return interruptedCode;
   return exitCodeOf({ outcome: verdicts[report.outcome] });
 }
 
-async function createSession(
-  call: Call,
-  request: Request,
-  opened: OpenCluster,
-  output: Output,
-  report: Report,
-): Promise<Session> {
+/** `given` is `typed` with its cluster files. Returns undefined after an error, which has then been printed. */
+async function openSession(
+  typed: Call,
+  given: Call,
+  { machine, user }: Computer,
+  { output, report, checksPins }: { output: Output; report: Report; checksPins: boolean },
+): Promise<{ readonly call: Call; readonly session: Session } | undefined> {
+  const calls = watchCalls(machine, user.interruption, (text) => output.error(text));
+  const environment = readEnvironment(given, { machine: calls.machine, user }, output);
+  const program = await compileCluster(given);
+  if (program === undefined) return undefined;
+
+  const { call, compiled } = program;
+  const planned = await planCompiled(call, compiled, checksPins);
+  const opened = planned && (await openPlanned(call, planned, environment, output));
+  if (opened === undefined) return undefined;
+
+  const selection = selectionOf(typed, call, opened.built.folder);
+  output.selection = selection;
+  const request = readRequest(typed, selection);
   const whole = await withRecoveredVariables(call, opened, output);
-  return {
+  const session: Session = {
     ...whole,
     request,
     host: call.host,
     installer: await openInstaller(whole.cluster, whole.built, call.host),
     builder: createBuilder(call, whole.planned.plan),
-    doctor: createDoctor({ ...whole, workspace: workspaceOf(call) }, request),
+    doctor: createDoctor({ ...whole, selection, workspace: workspaceOf(call) }, request),
     output,
     report,
+    beginChanges: calls.beginChanges,
   };
+  return { call, session };
 }
 
 /** Returns whether `--fix` has edited the cluster file to keep the installed cluster as it is. */

@@ -5,7 +5,6 @@ import { renderJsonStatus, renderStatus } from "../../operate/apply/status/rende
 import { readStatus } from "../../operate/apply/status/status.ts";
 import { type Call, exitCodes } from "../command.ts";
 import { inspectCluster } from "./inspect.ts";
-import { repeatSelection } from "./options.ts";
 
 /** Returns the exit code of `milvusc status`. */
 export function showStatus(call: Call, machine: Machine, user: User): Promise<number> {
@@ -13,7 +12,7 @@ export function showStatus(call: Call, machine: Machine, user: User): Promise<nu
     const status = await readStatus(cluster);
     const isJson = call.value("format") === "json";
     output.print(
-      isJson ? renderJsonStatus(status) : renderStatus(status, repeatSelection(call), output.style),
+      isJson ? renderJsonStatus(status) : renderStatus(status, output.selection, output.style),
     );
     return exitCodes.success;
   });

@@ -77,7 +77,7 @@ function requireOut(request: BuildRequest): void {
     [
       ...advice,
       "If the cluster already has that block, add `out` to it. Child clusters don't inherit `out`.",
-      "Or build with --target NAME --out DIR. The targets are:",
+      "Or pass --target NAME --out DIR. The targets are:",
       targetList(),
     ].join("\n"),
   );

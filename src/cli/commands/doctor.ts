@@ -3,11 +3,13 @@
 import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { createMachine } from "../../base/host/machine.ts";
+import { selectExamined, withSelection } from "../../operate/cluster/advice.ts";
 import {
   type Observations,
   printObservations,
 } from "../../operate/cluster/observations/observations.ts";
 import { subjectOf } from "../../operate/cluster/subject.ts";
+import { reportWaits } from "../../operate/cluster/waiting.ts";
 import { analyse } from "../../operate/doctor/analyse.ts";
 import { parseObservations } from "../../operate/doctor/parse.ts";
 import { headline, renderReport, renderReportJson } from "../../operate/doctor/report.ts";
@@ -155,9 +157,14 @@ async function examine(call: Call): Promise<number> {
   const onProgress = (done: number, all: number): void => {
     if (host.errors.isTerminal) host.showProgress(`${done} of ${all} commands have finished`);
   };
+  const onWait = (text: string): void => {
+    clear();
+    host.writeError(text);
+  };
+  const machine = reportWaits(createMachine(host.variable("PATH") ?? "", host.tools), onWait);
   const seen =
     from === undefined
-      ? await observe(call, createMachine(host.variable("PATH") ?? "", host.tools), {
+      ? await observe(call, machine, {
           onSubject,
           onProgress,
           seconds,
@@ -165,7 +172,11 @@ async function examine(call: Call): Promise<number> {
       : saved(call, from);
   if (from !== undefined) onSubject(subjectOf(seen));
   const diagnosis = await analyse(seen);
-  host.writeOutput(isJson ? renderReportJson(diagnosis) : renderReport(diagnosis, style));
+  const selection = from === undefined ? selectExamined(call, seen.files?.applyArguments) : {};
+  const advise = (text: string): string => withSelection(text, selection);
+  host.writeOutput(
+    isJson ? renderReportJson(diagnosis, advise) : advise(renderReport(diagnosis, style)),
+  );
   const leftOut = await describeLeftOut(call, seen.files);
   host.writeError(leftOut);
   if (save !== undefined)
@@ -190,7 +201,7 @@ async function examine(call: Call): Promise<number> {
         "If you only want to know whether a node can be drained, use --before-drain instead.\n",
       );
     host.writeError(
-      `--${gate} fails, because ${printable(renderNotice(objection), style.ascii)}.\n`,
+      `--${gate} fails, because ${printable(advise(renderNotice(objection)), style.ascii)}.\n`,
     );
   }
   return exitCodeOf(verdict);

@@ -15,6 +15,8 @@ import {
 import { isWrittenAt, readStamp } from "../../compiler/emit/stamp.ts";
 import { gitOpsOf } from "../../compiler/model/gitops.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
+import { adviseCommand, repeatChoice } from "../../operate/cluster/advice.ts";
+import { findOutputFolder } from "../../operate/cluster/folder.ts";
 import { scriptName } from "../../operate/scripts/upgrade/commands.ts";
 import {
   loadTarget,
@@ -39,6 +41,7 @@ import {
   type Command,
   exitCodes,
   formatOption,
+  retyped,
   rootOption,
   scriptOption,
   targetOption,
@@ -118,18 +121,27 @@ async function writeScript(call: Call, plan: Plan): Promise<number> {
   return exitCodes.success;
 }
 
-async function printUpgrade(call: Call): Promise<number> {
-  const { host, operands } = call;
-  const to = wantedVersion(call.value("to"));
+async function printUpgrade(typed: Call): Promise<number> {
+  const { host, operands } = typed;
+  const to = wantedVersion(typed.value("to"));
   if (operands.includes(standardInput))
     throw new UsageError("cannot plan an upgrade from standard input");
-  const opened = new Sources(host, call.value("root"));
+  const opened = new Sources(host, typed.value("root"));
   const { sources, load } = openProgram(opened, operands);
-  const first = (await compilerFor(load, [], call.value("cluster")))(sources);
-  if (await reportErrors(call, [...opened.diagnostics, ...first.diagnostics]))
+  const first = (await compilerFor(load, [], typed.value("cluster")))(sources);
+  if (await reportErrors(typed, [...opened.diagnostics, ...first.diagnostics]))
     return exitCodes.errors;
-  const selected = selectCluster(call, first.resolved);
+  const selected = selectCluster(typed, first.resolved);
   const { name } = selected.deployment;
+  const options = findOutputFolder({
+    host,
+    sources: opened,
+    program: [selected],
+    cluster: name,
+    targets: namedTargets(typed),
+    out: typed.value("out"),
+  });
+  const call = options ? retyped(typed, { options }) : typed;
   const target = selectTarget(call, selected);
   const compile = await compilerFor(load, [target.name], name);
   const { resolved, diagnostics } = compile(sources);
@@ -200,15 +212,17 @@ async function editedAlready(
   const obstacle = call.has("rolling") ? findBasicObstacle(deployment, to, platform) : undefined;
 
   const method = call.has("rolling") && obstacle === undefined ? "rolling" : "copy";
-  const words = [...call.operands.map(pathWord), ...selectionOptions(call), `--upgrade ${method}`];
+  const apply = adviseCommand(
+    { apply: repeatChoice("apply", call) },
+    "apply",
+    `--upgrade ${method}`,
+  );
   const canApply = gitOpsOf(deployment, target.name) === undefined;
   return {
     reason: `the cluster file already specifies Milvus ${to}`,
     help:
       (obstacle ? `A rolling upgrade isn't possible: ${obstacle.reason}.\n` : "") +
-      (canApply
-        ? `To upgrade the running cluster to that version, run: milvusc apply ${words.join(" ")}\n`
-        : "") +
+      (canApply ? `To upgrade the running cluster to that version, run: ${apply}\n` : "") +
       "If you deploy with GitOps, revert the version change and run this command again, because the plan must " +
       "start from the running version.",
   };

@@ -4,6 +4,7 @@ import type { Ended, Limits, Machine } from "../../base/host/machine.ts";
 import { filled, type Values } from "./commands.ts";
 import { type SkippedCheck, type Subject, skipped } from "./observations/skipped-checks.ts";
 import { parsed, type Schema, usualBytes, whyOf } from "./output.ts";
+import { Interruption } from "./tools.ts";
 
 /** After `allSeconds`, the report has what was seen so far. A longer `--timeout` stretches each time in proportion. */
 export const limits = {
@@ -53,6 +54,18 @@ export interface Session {
   note(what: Subject, ended: Ended): void;
 }
 
+const unanswered: Ended = { status: "late", output: "", errors: "" };
+
+/** Many questions are open at once, and nobody awaits them all. So after Ctrl-C, they end as at the deadline. */
+async function runToEnd(machine: Machine, ...call: Parameters<Machine["run"]>): Promise<Ended> {
+  try {
+    return await machine.run(...call);
+  } catch (error) {
+    if (error instanceof Interruption) return unanswered;
+    throw error;
+  }
+}
+
 export type OpenSession = (program: string, options: readonly string[]) => Session;
 
 /** Returns a function that opens a session for a program with its options. All sessions share the deadline. */
@@ -81,8 +94,8 @@ export function createSessions(
       const words = [...options, ...filled(command, values)];
       const ended: Ended =
         seconds > 0
-          ? await machine.run(program, words, { ...own, seconds, bytes: limits.bytes })
-          : { status: "late", output: "", errors: "" };
+          ? await runToEnd(machine, program, words, { ...own, seconds, bytes: limits.bytes })
+          : unanswered;
       isLate ||= ended.status === "late";
       done += 1;
       onProgress(done, asked);

@@ -67,7 +67,7 @@ export class Tools {
     this.#optionsByProgram = optionsByProgram;
   }
 
-  /** Runs a short command to its end, also after Ctrl-C. The caller looks at the status. */
+  /** Runs a short command. Once changes have begun, Ctrl-C does not end it. The caller looks at the status. */
   attempt(command: Command, options: Options = {}): Promise<Ended> {
     return this.#run(command, { ...options, seconds: readSeconds });
   }

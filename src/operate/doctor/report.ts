@@ -152,9 +152,11 @@ function writeHint({ checks }: Diagnosis): string {
 }
 
 /** The JSON of `check` with further keys, and with causes first where `check` sorts by line. */
-export function renderReportJson(diagnosis: Diagnosis): string {
+export function renderReportJson(diagnosis: Diagnosis, advise = (text: string) => text): string {
   const diagnostics = diagnosis.diagnostics.flatMap(
     (one) => JSON.parse(renderJson([one])).diagnostics,
   );
-  return `${JSON.stringify({ version: 1, ...diagnosis, diagnostics }, null, 2)}\n`;
+  const withAdvice = (_: string, value: unknown): unknown =>
+    typeof value === "string" ? advise(value) : value;
+  return `${JSON.stringify({ version: 1, ...diagnosis, diagnostics }, withAdvice, 2)}\n`;
 }

@@ -24,7 +24,7 @@ import {
   nameUnfinished,
   type Start,
 } from "./searches.ts";
-import { type Session, withSelection } from "./session.ts";
+import type { Session } from "./session.ts";
 
 const notice = defineNotices({
   "released-collections": {
@@ -108,7 +108,7 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
     ...describeEarlierLoads(before, diagnosis),
     ...advice,
   ];
-  output.error(`\n${withSelection(lines.join("\n"), session.request)}\n`);
+  output.error(`\n${lines.join("\n")}\n`);
   return { outcome: "failed", ...(isLate && { isLate }) };
 }
 

@@ -1,6 +1,7 @@
 /** The procedure of `milvusc stop` and `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
 import { nameCluster } from "../../../review/changes/headings.ts";
+import { adviseCommand } from "../../cluster/advice.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Destruction } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
@@ -109,7 +110,7 @@ function printLastLine(
   result: string | undefined,
   restart: string | undefined,
 ): void {
-  const command = ["milvusc apply", ...request.selection].join(" ");
+  const command = adviseCommand(request.selection, "apply");
   const sentences = [
     result,
     nameGaps(unchecked),

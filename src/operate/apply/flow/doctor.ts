@@ -3,6 +3,7 @@
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { fileOf, isSameFolder } from "../../../review/guard/destinations.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
+import type { Selection } from "../../cluster/advice.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import {
@@ -37,6 +38,7 @@ interface Patient {
   readonly environment: Environment;
   readonly built: Built;
   readonly cluster: Cluster;
+  readonly selection: Selection;
 }
 
 interface Depth {
@@ -87,8 +89,7 @@ async function examine(
 
   const program = built.resolved.deployment;
   const seen = withProgram(observed, {
-    // The printer adds the words that choose the cluster.
-    applyArguments: deployment?.files.builtFrom === undefined ? [] : undefined,
+    applyArguments: deployment?.files.builtFrom ? undefined : [...(patient.selection.build ?? [])],
     environment: program.environment,
     goal: goalOf(program, built.view.target),
   });

@@ -5,6 +5,7 @@ import type { Notice } from "../../../base/diagnostics/notice.ts";
 import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { Limit } from "../../../review/changes/kind.ts";
+import type { Selection } from "../../cluster/advice.ts";
 import type { Failure } from "../../cluster/tools.ts";
 import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
 import type { Progress, Refusal } from "../installer.ts";
@@ -26,11 +27,10 @@ export interface Request {
   readonly hasOwnTimeout: boolean;
   /** The login of `--token-env`. */
   readonly token: string | undefined;
-  /** The operands and options that choose this cluster, quoted for a shell. Printed commands repeat them. */
-  readonly selection: readonly string[];
+  readonly selection: Selection;
 }
 
-/** All that a run prints. It hides secrets. */
+/** All that a run prints. It hides secrets, and adds the selection to the commands that it advises. */
 export interface Printer {
   readonly style: PrettyStyle;
   hideSecretsOf(sources: readonly SourceFile[]): void;

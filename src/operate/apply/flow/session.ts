@@ -3,6 +3,7 @@
 import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
+import { withSelection } from "../../cluster/advice.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { type Environment, Failure } from "../../cluster/tools.ts";
@@ -23,6 +24,8 @@ export interface Session {
   readonly cluster: Cluster;
   readonly installer: Installer;
   readonly report: Report;
+  /** Call it before the first change. Until then, Ctrl-C ends every call of a tool at once. */
+  beginChanges(): void;
 }
 
 /** Returns the outcome of a run that ends before its first change, and prints why. */
@@ -48,21 +51,9 @@ export function reportRefusals(
 ): void {
   report.refusals = refusals.map((refusal) => ({
     ...refusal,
-    remedy: refusal.remedy.map((line) => withSelection(line, request)),
+    remedy: refusal.remedy.map((line) => withSelection(line, request.selection)),
   }));
   output.refusals(report.refusals);
-}
-
-const otherOptions = "allow|upgrade|rollback|move|delete-copy|set-root|dry-run|no-prune|yes";
-/** A command that names neither a file nor a cluster. */
-const bareCommand = new RegExp(
-  `\\bmilvusc (?:apply|stop|destroy)(?=$|\`| +#| --(?:${otherOptions})\\b)`,
-  "g",
-);
-
-/** Returns the advice with the user's file and options in each command, so that it works on the same cluster. */
-export function withSelection(advice: string, { selection }: Request): string {
-  return advice.replace(bareCommand, (command) => [command, ...selection].join(" "));
 }
 
 /** Returns whether the user agrees, with `--yes` or in the terminal. */
@@ -83,6 +74,7 @@ export async function isAgreed(session: Session, question: string): Promise<bool
 /** Returns the result of `work`, which runs while this run holds the lock of the cluster. */
 export async function withLock<T>(session: Session, work: () => Promise<T>): Promise<T> {
   const { installer, output } = session;
+  session.beginChanges();
   try {
     await installer.lock.take();
     return await work();

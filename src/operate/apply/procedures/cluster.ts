@@ -1,6 +1,7 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
 
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
+import { adviseCommand } from "../../cluster/advice.ts";
 import { ago } from "../../doctor/evidence/evidence.ts";
 import { readWholePlan } from "../flow/changed-meaning.ts";
 import type { Session } from "../flow/session.ts";
@@ -88,5 +89,5 @@ export function describeCopyTime({ environment }: Session, { time }: Copy): stri
 
 /** Returns the command that runs `apply` on the same cluster with this option. */
 export function applyCommand({ request }: Session, option: string): string {
-  return ["milvusc apply", ...request.selection, option].join(" ").trim();
+  return adviseCommand(request.selection, "apply", option);
 }

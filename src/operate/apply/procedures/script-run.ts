@@ -1,6 +1,6 @@
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { RunningScript } from "../../../base/host/script.ts";
-import { Failure, Interruption } from "../../cluster/tools.ts";
+import { Failure } from "../../cluster/tools.ts";
 import { renderUpgradeScript } from "../../scripts/scripts.ts";
 import { scriptName } from "../../scripts/upgrade/commands.ts";
 import type { UpgradeJob } from "../../scripts/upgrade/job.ts";
@@ -37,7 +37,7 @@ export async function runScript(
   if (procedure.writesFilesFirst) tasks.writeFiles();
   const needsChart = built.view.target === "helm" && procedure.settles !== undefined;
   if (needsChart) await findChart(installer.tools, layOutRelease(built.resolved, "helm"));
-  if (interruption.aborted) throw new Interruption();
+  cluster.beginChanges();
 
   const script = environment.machine.startScript(procedure.script, procedure.words, host.cwd, {
     ...reader.variables,

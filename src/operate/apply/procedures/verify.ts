@@ -4,7 +4,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Conclusion } from "../flow/conclusion.ts";
 import { createRun } from "../flow/finding.ts";
-import { type Session, withSelection } from "../flow/session.ts";
+import type { Session } from "../flow/session.ts";
 import type { Outcome } from "../report.ts";
 import { unknownPassword } from "../secrets/set-password.ts";
 import type { Procedure } from "./cluster.ts";
@@ -161,7 +161,7 @@ async function warnOfRejection(session: Session): Promise<readonly string[]> {
   return [
     `warning: the root password from ${password.source} doesn't work, because the rollback ` +
       "restored an earlier one.",
-    ...unknownPassword.remedy.map((line) => withSelection(line, session.request)),
+    ...unknownPassword.remedy,
   ];
 }
 

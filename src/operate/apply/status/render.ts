@@ -2,6 +2,7 @@
 
 import { type PrettyStyle, paint, type Tone } from "../../../base/diagnostics/render/style.ts";
 import { oneLine } from "../../../base/text/lines.ts";
+import { adviseCommand, type Selection } from "../../cluster/advice.ts";
 import { describeRevision } from "../record/revision.ts";
 import type { State, Status } from "./status.ts";
 
@@ -13,15 +14,12 @@ const headlines: Readonly<Record<State, readonly [text: string, tone: Tone]>> = 
   "not-installed": ["is not installed", "strong"],
 };
 
-/** Returns the status as text. `selection` has the words that choose this cluster on a command line. */
-export function renderStatus(
-  status: Status,
-  selection: readonly string[],
-  style: PrettyStyle,
-): string {
+type Advise = (command: "apply" | "doctor" | "logs", ...words: readonly string[]) => string;
+
+/** Returns the status as text. */
+export function renderStatus(status: Status, selection: Selection, style: PrettyStyle): string {
   const [text, tone] = headlines[status.state];
-  const command = (...words: readonly string[]): string =>
-    `\`${["milvusc", ...words, ...selection].join(" ")}\``;
+  const command: Advise = (name, ...words) => `\`${adviseCommand(selection, name, ...words)}\``;
 
   const paragraphs = [
     [`Cluster "${status.cluster}" ${paint(style, tone, text)}.`],
@@ -63,10 +61,7 @@ function listFacts(status: Status): readonly (readonly string[])[] {
   ];
 }
 
-function advise(
-  { state, components }: Status,
-  command: (...words: readonly string[]) => string,
-): readonly string[] {
+function advise({ state, components }: Status, command: Advise): readonly string[] {
   const failing = components.find((component) => component.state === "failing");
   switch (state) {
     case "running":

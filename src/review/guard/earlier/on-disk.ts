@@ -35,12 +35,12 @@ export const mostFolders = 20_000;
 /** Folders with one of these entries hold MinIO's data or a Python environment, and can be huge. */
 const marksOfSkippedFolders = [".minio.sys", "pyvenv.cfg"];
 
-const searchesByRoot = once((_: BuildRequest) => new Map<string, DiskSearch>());
+const searchesByRoot = once((_: Pick<BuildRequest, "host">) => new Map<string, DiskSearch>());
 
 /**
  * Finds all emitted files below `root`, once per build. Files that Git ignores count too, as output often is ignored.
  */
-export function emittedBelow(request: BuildRequest, root: string): DiskSearch {
+export function emittedBelow(request: Pick<BuildRequest, "host">, root: string): DiskSearch {
   const [{ host }, searches] = [request, searchesByRoot(request)];
   const result =
     searches.get(root) ?? search(host, [fromHere(host, root)], mostFolders, isYamlName);

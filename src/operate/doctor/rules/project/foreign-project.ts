@@ -26,6 +26,8 @@ export const foreignProject = defineSystemRule({
   },
   check(system, report) {
     const { file, outsiders = [], place = "" } = system;
+    const { isContextNamed, context: name = "" } = system.platform;
+    const context = isContextNamed ? ` --context ${shellWord(name)}` : "";
     const namesakes = outsiders.filter(({ project }) => project === place);
     const [first] = namesakes;
     if (first !== undefined)
@@ -35,7 +37,7 @@ export const foreignProject = defineSystemRule({
         help:
           "To give this project a different name, " +
           `${edit(system, ownProject, "add COMPOSE_PROJECT_NAME=NAME to .env")}. If those containers do belong ` +
-          `to this deployment, run \`milvusc doctor --project ${shellWord(place)}\` instead.`,
+          `to this deployment, run \`milvusc doctor --project ${shellWord(place)}${context}\` instead.`,
         params: { name: place },
       });
     for (const { node } of first ? [] : (file?.workloads ?? [])) {
