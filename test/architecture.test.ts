@@ -402,6 +402,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/operate/scripts",
       "src/operate/cluster",
       "src/operate/doctor",
+      "src/operate/doctor/observe.ts",
       "src/base/host",
       "src/base/host/host.ts",
       "targets",
@@ -409,6 +410,15 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/operate/platforms/index.ts",
     ],
     packages: ["zod/mini"],
+  },
+  // The only way from `apply` to the collectors.
+  "src/operate/doctor/observe.ts": {
+    modules: [
+      ...reading,
+      "src/operate/cluster",
+      "src/operate/doctor",
+      "src/operate/doctor/collect",
+    ],
   },
   "src/operate/doctor/collect": {
     modules: [
@@ -621,6 +631,35 @@ test("no code reads files past `confine`, or starts a program past programs.ts",
   }
   const entries = ["src/cli/main.ts", "editors/vscode/server.ts"];
   expect(usersOf(/(?<!function )\bcreateNodeHost\(/)).toEqual(entries);
+});
+
+test("only src/operate/cluster calls Docker, Podman, kubectl or Helm, or points them at a context", () => {
+  const usersOf = (pattern: RegExp) =>
+    product
+      .filter(({ path }) => !/^src\/(?:operate\/cluster|base\/host)\//.test(path))
+      .filter(({ text }) => pattern.test(withoutComments(text)))
+      .map(({ path }) => path);
+
+  // `Machine.run` needs `bytes`, so this also finds a call under another name.
+  expect(
+    usersOf(/\bmachine\.run\b|\{[^{}]*\brun\b[^{}]*\} = [\w.]*machine\b|\bseconds\b[^;]*\bbytes:/),
+  ).toEqual([]);
+  expect(usersOf(/\bnew (?:Tools|Engine|Namespace)\(/)).toEqual([]);
+  expect(usersOf(/\b(?:runProgram|startProgram)\(/)).toEqual([]);
+  // The scripts of upgrades and migrations call the tools themselves.
+  expect(usersOf(/\.startScript\(/)).toEqual(["src/operate/apply/procedures/script-run.ts"]);
+});
+
+test("`apply` imports none of the doctor's collectors, and the cluster model imports neither of them", () => {
+  const importsFrom = (folder: string) =>
+    product
+      .filter(({ path }) => path.startsWith(folder))
+      .flatMap((source) => importsOf(source).map((name) => posix.join(source.path, "..", name)));
+
+  const ofApply = [...importsFrom("src/operate/apply/"), ...importsFrom("src/cli/apply/")];
+  expect(ofApply.filter((path) => path.includes("/doctor/collect/"))).toEqual([]);
+  const ofModel = importsFrom("src/operate/cluster/");
+  expect(ofModel.filter((path) => /^src\/operate\/(?!cluster\/)/.test(path))).toEqual([]);
 });
 
 test("no emitter compares a component's name, role or product", () => {

@@ -1,5 +1,5 @@
 /** `milvusc init`: writes a commented starter program. */
-import { createMachine, type Ended } from "../../base/host/machine.ts";
+import { createMachine } from "../../base/host/machine.ts";
 import { lacksStartInterval } from "../../operate/cluster/docker/versions.ts";
 import type { Fit } from "../application-starter.ts";
 import { type Call, type Command, environmentOption, exitCodes, targetOption } from "../command.ts";
@@ -77,24 +77,12 @@ async function describeStarter(text: string, target: string): Promise<readonly s
   return outputs.flatMap((output) => sizeLines(output.resolved, output.target));
 }
 
-/** Returns a text with the version of the engine that `apply` would choose, or would suggest in its place. */
 async function readEngineVersion({ host }: Call, project: string): Promise<string | undefined> {
   const searched = host.variable("PATH");
   if (!searched) return undefined;
 
-  const machine = createMachine(searched, host.tools);
-  const run = (program: string, words: readonly string[]): Promise<Ended> =>
-    machine.run(program, words, { seconds: 3, bytes: 10_000 });
-
-  const { chooseProgram } = await import("../../operate/cluster/docker/choice.ts");
-  if ((await chooseProgram(project, run)) === "docker") {
-    const server = await run("docker", ["version", "--format={{.Server.Version}}"]);
-    if (server.status === 0) return server.output;
-  }
-
-  // A starter for Podman also works on Docker. An engine that does not answer is probably as old as its client.
-  const podman = await run("podman", ["--version"]);
-  return podman.status === 0 ? podman.output : (await run("docker", ["--version"])).output;
+  const { readChosenVersion } = await import("../../operate/cluster/docker/choice.ts");
+  return await readChosenVersion(createMachine(searched, host.tools), project);
 }
 
 /** Returns undefined if the folder has no application. */

@@ -2,7 +2,7 @@
  * Chooses between Docker and Podman. `choose_engine` in src/compiler/emit/scripts/backup/folder-engine.sh does the
  * same, and test/operate/scripts/backup/engine-choice.test.ts holds both against one table.
  */
-import type { Ended } from "../../../base/host/machine.ts";
+import type { Ended, Machine } from "../../../base/host/machine.ts";
 import { projectLabel } from "./objects.ts";
 
 export const programs = ["docker", "podman"] as const;
@@ -34,4 +34,19 @@ export async function chooseProgram(
       if (status === "missing") installed.delete(program);
     }
   return [...installed][0] ?? "docker";
+}
+
+/** Returns a text with the version of the engine that `apply` would choose, or would suggest in its place. */
+export async function readChosenVersion(machine: Machine, project: string): Promise<string> {
+  const run = (program: Program, words: readonly string[]): Promise<Ended> =>
+    machine.run(program, words, { seconds: 3, bytes: 10_000 });
+
+  if ((await chooseProgram(project, run)) === "docker") {
+    const server = await run("docker", ["version", "--format={{.Server.Version}}"]);
+    if (server.status === 0) return server.output;
+  }
+
+  // A starter for Podman also works on Docker. An engine that does not answer is probably as old as its client.
+  const podman = await run("podman", ["--version"]);
+  return podman.status === 0 ? podman.output : (await run("docker", ["--version"])).output;
 }
