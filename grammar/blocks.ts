@@ -189,6 +189,15 @@ export const targetBlocks = {
           settings: { image },
         },
       ),
+      scheduler: entry(
+        "states that the host's crontab starts scheduled backups, because Compose has no scheduler",
+        "crontab",
+        {
+          default: "none, so a `backup` with a schedule is an error",
+          example: 'backup "0 2 * * *" { to "~/backups" }; target compose { scheduler crontab }',
+          acceptsRisk: true,
+        },
+      ),
       restart: entry(
         "restart policy of all containers",
         "always | unless-stopped | on-failure | no",

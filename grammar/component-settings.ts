@@ -143,6 +143,7 @@ export const ownCredentials = (fallback: string, change: readonly string[]) => (
     "user name and password: from an existing Secret, from a Secret that `apply` generates, supplied at " +
       "installation (`given`), or set directly",
     "secret SECRET:object-name | generated secret SECRET:object-name | given |",
+    { acceptsRisk: true },
   ),
 });
 

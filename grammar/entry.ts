@@ -51,7 +51,12 @@ export interface Entry {
    * `not-inherited`, a child has only its own.
    */
   readonly child?: "merges" | "replaces-all" | "not-inherited";
+  /** Set if the statement can accept a risk. Its arguments may then end with the word `notInherited`. */
+  readonly acceptsRisk?: true;
 }
+
+/** The last word of a statement that only applies to its own cluster, as in `clients all not-inherited`. */
+export const notInherited = "not-inherited";
 
 export type Entries = Readonly<Record<string, Entry>>;
 

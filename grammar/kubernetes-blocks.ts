@@ -100,8 +100,9 @@ const kubernetes = {
     "all | namespace NAMESPACES:label-name… |",
     {
       default:
-        "only the cluster's own namespace. With authentication, `expose client PORT` or access from outside " +
-        "Kubernetes, anyone can connect",
+        "only the cluster's own namespace. With `expose client PORT` or access from outside Kubernetes, " +
+        "anyone can connect",
+      acceptsRisk: true,
       list: "values",
       child: "replaces-all",
       settings: {

@@ -58,6 +58,16 @@ export const monitor = entry(
   },
 );
 
+const backupCredentials = {
+  ...credentials("the `identity` of the `target` block, if it is for the same cloud", [newValue]),
+  ...entry(
+    "access keys: from an existing Secret, supplied at installation (`given`), or set directly. With `identity`, " +
+      "the backup job uses the cloud identity of its pod or host instead",
+    "secret SECRET:object-name | given | identity |",
+    { acceptsRisk: true },
+  ),
+};
+
 export const backup = entry(
   "backs up all collections to a folder or an object store. Without a schedule, you start each backup manually",
   "off | SCHEDULE:schedule |",
@@ -102,9 +112,7 @@ export const backup = entry(
               default: "`on` for port 443, otherwise `off`",
               settings: { ca },
             }),
-            credentials: credentials("none, so Milvus uses the cloud identity of its pod or host", [
-              newValue,
-            ]),
+            credentials: backupCredentials,
           },
         },
       ),

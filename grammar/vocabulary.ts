@@ -4,6 +4,7 @@
  */
 
 import { targetBlocks } from "./blocks.ts";
+import { authorization, tls } from "./client-security.ts";
 import {
   after,
   alias,
@@ -117,6 +118,7 @@ export const statements = {
             "`off` keeps the image's default behavior",
           "on | off",
           {
+            acceptsRisk: true,
             details: [
               "On Compose and `k8s`, `sync on` also protects a new bookie's identity and Kafka's " +
                 "`bootstrap.checkpoint`.",
@@ -130,6 +132,7 @@ export const statements = {
             "while it was down",
           "on | off",
           {
+            acceptsRisk: true,
             default:
               "on, if the object store's image and layout support it. You must set it explicitly if the " +
               "object store stores Woodpecker's log",
@@ -184,6 +187,11 @@ export const statements = {
               { change: [changeFiles, restartMilvus("restart")] },
             ),
             ca,
+            verify: entry(
+              "for S3 with `ca`: whether Milvus verifies the certificate when it transfers segments and indexes",
+              "on | off",
+              { default: "`on`", acceptsRisk: true },
+            ),
           },
         }),
         sasl: entry(
@@ -246,6 +254,7 @@ export const statements = {
         "the client port, reachable from this host only. On Kubernetes, `clients` controls who can connect",
       example: "expose minio.console 127.0.0.1:9001",
       keyBy: ["what"],
+      acceptsRisk: true,
     },
   ),
   network: entry(
@@ -305,59 +314,8 @@ export const statements = {
       example: "data-check off",
     },
   ),
-  authorization: entry("whether clients must authenticate to Milvus", "on | off", {
-    default: "`off`",
-    details: [
-      "`authorization on` without `root` is an error. If you set the root password some other way, add " +
-        '`allow default-root-password "REASON"`.',
-    ],
-    example: 'authorization on { root secret "milvus-root" }',
-    child: "merges",
-    settings: {
-      root: entry(
-        "the root password. KEY defaults to `password`. With `generated`, `apply` creates the password for you",
-        `${secret} KEY:secret-key | ${secret} | generated ${secret} | ` +
-          "env VARIABLE:variable DEFAULT:optional-text | env VARIABLE:variable",
-        {
-          holds: "password",
-          change: [
-            newValue,
-            "Run `milvusc apply --set-root-password`. Clients must switch to the new password immediately.",
-          ],
-        },
-      ),
-      management: entry(
-        "whether port 9091 accepts management requests without a password. Health probes and metrics always " +
-          "stay open",
-        "open | closed",
-        {
-          default: "closed, if your Milvus version supports that",
-          example: "authorization on { root secret milvus-root; management open }",
-        },
-      ),
-    },
-  }),
-  tls: entry(
-    "TLS for client connections, with only a server certificate or with client certificates too. The REST API " +
-      "moves to port 8080",
-    "server | mutual | off",
-    {
-      default: "`off`",
-      example: 'tls server { certificate secret "milvus-tls" }',
-      child: "merges",
-      settings: {
-        certificate: entry(
-          "Secret with the server's certificate and key (`tls.crt`, `tls.key`)",
-          secret,
-          { change: [changeFiles, restartMilvus("restart")] },
-        ),
-        ca: entry(
-          "Secret with the CA that signs client certificates (`ca.crt`). Attu also trusts this CA",
-          secret,
-        ),
-      },
-    },
-  ),
+  authorization,
+  tls,
   registry: entry(
     "pull the default images from your own registry. With UPSTREAM, this only applies to images from that registry",
     "UPSTREAM:host-name REGISTRY:registry | REGISTRY:registry",
@@ -369,7 +327,7 @@ export const statements = {
   allow: entry(
     "suppresses a warning, or accepts a change that leaves data behind. You must give a reason",
     "CODE:code for COMPONENT:member REASON:text | CODE:code REASON:text",
-    { example: 'allow single-replica "a trial"', keyBy: ["code", "component"] },
+    { example: 'allow single-replica "a trial"', keyBy: ["code", "component"], acceptsRisk: true },
   ),
   target: entry("settings for one output format", "TARGET:target", {
     example: "target compose { project demo }",

@@ -141,7 +141,7 @@ const inChild = {
 };
 
 function meaningOf(entry: Entry): string[] {
-  const { summary, keyBy, child = "replaces" } = entry;
+  const { summary, keyBy, acceptsRisk, child = "replaces" } = entry;
   const usualChild = Object.keys(settingsOf(entry)).length > 0 ? "merges" : "replaces";
   const typed = argumentsOf(entry).filter(
     ([name, type]) => type !== (commonArguments.get(name) ?? plainType),
@@ -154,6 +154,7 @@ function meaningOf(entry: Entry): string[] {
       ? [`You can have one per ${keyBy.map((key) => `\`${key.toUpperCase()}\``).join(" and ")}.`]
       : []),
     ...(child === usualChild ? [] : [inChild[child]]),
+    ...(acceptsRisk ? ["End it with `not-inherited` to keep it from child clusters."] : []),
   ];
 }
 

@@ -86,8 +86,9 @@ ${expose}${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock,
   // To use one of the following options, remove the \`//\` before it.
   // Turn on TLS for clients, with your own certificate:
   // tls server { certificate secret milvus-tls }
-  // Make a backup every night:
+  // Make a backup every night${isCompose ? ", with the crontab line that is then at the top of compose.yaml" : ""}:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
+${isCompose ? "  // target compose { scheduler crontab }\n" : ""}\
   // Use your own object store instead of \`storage minio\`:
   // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }
 >

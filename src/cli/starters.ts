@@ -152,8 +152,8 @@ function kubernetesLines(target: string, project: string): TargetLines {
     // The PVCs are in this namespace. If you change it, Milvus will start empty.
     namespace ${namespace}
 
-    // Only this namespace and \`kubectl port-forward\` can connect. With authentication on, all namespaces can.
-    // To choose who can connect, list your applications' namespaces:
+    // Only this namespace and \`kubectl port-forward\` can connect.
+    // To let your applications connect, list their namespaces:
     // clients namespace my-app
 
     // Without this line, the PVCs use the default StorageClass.

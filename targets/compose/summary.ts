@@ -43,6 +43,7 @@ const codes = defineCodes({
       label: message`"${"suffix"}" will be treated as part of the folder name, not as an SELinux label`,
       reserved: message`the label "${"key"}" is reserved by Compose or milvusc`,
       schedule: message`Compose has no scheduler, so backups won't run until you add a cron job`,
+      noSchedule: message`\`scheduler\` has no effect, because the cluster has no scheduled backup`,
       ownVersion: message`${"store"} will run without \`cap_drop\` and \`no-new-privileges\`, because you set its
         \`version\``,
       ownImage: message`${"components"} will run without \`cap_drop\` and \`no-new-privileges\`, because milvusc

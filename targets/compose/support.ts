@@ -333,11 +333,20 @@ function checkLabels({ deployment }: Layout, { unsupported }: ComposeLimits): vo
     if (isReservedLabel(key)) unsupported("reserved", path, { key }, "Use another key.");
 }
 
-function checkSchedule({ deployment }: Layout, { ignored }: ComposeLimits): void {
+/** If the cluster is built for Compose, `unscheduled-backup` reports a missing `scheduler` as an error. */
+function checkSchedule(
+  { deployment }: Layout,
+  { ignored, mentioned, isWritten }: ComposeLimits,
+): void {
   const { folderBackup, components } = deployment;
   const job = components.find(({ schedule }) => schedule !== undefined);
-  if (((folderBackup ?? job)?.schedule ?? manual) === manual) return;
-  ignored(
+  const scheduler = ["targets", "compose", "scheduler"] as const;
+  if (((folderBackup ?? job)?.schedule ?? manual) === manual) {
+    if (isWritten(scheduler)) mentioned("noSchedule", scheduler);
+    return;
+  }
+
+  (isWritten(scheduler) ? mentioned : ignored)(
     "schedule",
     job === undefined ? ["folderBackup"] : ["components", job.name],
     {},

@@ -40,7 +40,8 @@ describe("a store without an address", () => {
   test.each(["external pulsar { tenant t }", "external gcs { bucket own }"])(
     "is an error in %s, which the parent does not have",
     (body) => {
-      const backup = 'external kafka "k:9092"; backup { to s3 "b:443" { bucket old } }';
+      const backup =
+        'external kafka "k:9092"; backup { to s3 "b:443" { bucket old; credentials identity } }';
       const found = compileText(template(backup) + child("a", body)).diagnostics;
       const errors = found.filter(({ severity }) => severity === "error");
       expect(errors.map(({ code, message }) => `${code}: ${message}`)).toMatchSnapshot();

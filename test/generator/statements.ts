@@ -95,8 +95,12 @@ export const backup: Choice<Head> = fc
   })
   .map(({ schedule, keep, to: [kind = "", address = ""], hasLogin }) => ({ name }: Head) => {
     const credentials = entry("credentials", "secret", quoted(`${name}-dumps`));
-    const settings = [entry("bucket", "dumps"), ...(hasLogin ? [credentials] : [])];
+    const settings = [
+      entry("bucket", "dumps"),
+      hasLogin ? credentials : entry("credentials", "identity"),
+    ];
     return [
+      withBlock("target", ["compose"], [entry("scheduler", "crontab")]),
       withBlock(
         "backup",
         [quoted(schedule)],

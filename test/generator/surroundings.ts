@@ -67,9 +67,9 @@ const exposures: Choice<Company> = fc
     return [...chosen].map(([what, choice], index) => {
       const [group, endpoint] = what.split(".") as [string, string];
       const isFirst = exposableEndpoints(group)[0] === endpoint;
-      // Other hosts may reach an object store only if it has credentials.
-      const isObjectStore = productOf(group)?.kind === "objects";
-      const place = isObjectStore ? "127.0.0.1:" : placeOf(choice.address, company, false);
+      // Other hosts may reach an object store or Attu only if it has a login.
+      const needsLogin = productOf(group)?.kind === "objects" || group === "attu";
+      const place = needsLogin ? "127.0.0.1:" : placeOf(choice.address, company, false);
       const port = `${place}${20_001 + index}`;
       return entry("expose", choice.isShort && isFirst ? group : what, port);
     });

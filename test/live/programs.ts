@@ -189,14 +189,14 @@ export function scriptPrograms(version) {
 export function backupPrograms(version) {
   const first = withLine(
     starterOf("backups", version),
-    `backup "0 2 * * *" { to "./backups"; keep 2 }; ${shortSessions}`,
+    `backup "0 2 * * *" { to "./backups"; keep 2 }; target compose { scheduler crontab }; ${shortSessions}`,
   );
   return { first, inFolders: replaced(first, ['out "."', 'out "."; data all "./volumes"']) };
 }
 
 export function restorePrograms(version, bucket = `${anyHost}:9000`) {
   const to = `to s3 "${bucket}" { bucket vectors; tls off; credentials secret "s3" }`;
-  const more = `backup "0 2 * * *" { ${to} }; target compose { out "." }`;
+  const more = `backup "0 2 * * *" { ${to} }; target compose { out "."; scheduler crontab }`;
   return { first: production("restore", recent(version), more) };
 }
 

@@ -23,7 +23,7 @@ withOracle(
 
     test.each([
       program,
-      'cluster a distributed < backup { to s3 "s3.example.com:443" { bucket dumps } } >',
+      'cluster a distributed < backup { to s3 "s3.example.com:443" { bucket dumps; credentials identity } } >',
     ])("the job and restore-backup.sh of %s", async (text) => {
       const { files } = await build([{ name: "a.mvs", text }], { targets: ["k8s"] });
       const restore =

@@ -20,7 +20,7 @@ const statements = [
   'monitor { alert "https://discord.com/api/webhooks/1/x" }',
   'monitor { alert env ALERT_URL "https://prod-1.westeurope.logic.azure.com/workflows/x" }',
   "monitor",
-  'monitor { from monitoring }; backup "0 * * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }',
+  'monitor { from monitoring }; backup "0 * * * *" { to s3 "s3.example.com:443" { bucket "dumps"; credentials identity } }',
 ];
 
 /** The documents in the output for the oldest and the newest minor version of Milvus. */

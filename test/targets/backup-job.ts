@@ -10,7 +10,7 @@ import { compileText } from "../support/compile.ts";
 
 export const program =
   'cluster a standalone < milvus 2.6.27; authorization on; allow default-root-password "a test"; ' +
-  'backup "0 2 * * *" { keep 2; to s3 "s3.example.com:443" { bucket "dumps" } } >';
+  'backup "0 2 * * *" { keep 2; to s3 "s3.example.com:443" { bucket "dumps"; credentials identity } } >';
 
 /** Logs its arguments except settings. `get` prints the file of the backup's name, or `new` for the one that is made. */
 const standIn = `#!/bin/sh

@@ -162,7 +162,7 @@ test.each([
   const target = targets.find((one) => one.name === name) as Target;
   const old =
     "cluster a distributed < milvus 2.6.27; storage pulsar(3), minio, etcd; " +
-    `backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }; target ${name} { ${settings} } >`;
+    `backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps"; credentials identity } }; target ${name} { ${settings} } >`;
   const { header } = emittedFor(compileText(old).resolved[0] as Resolved, target);
   const [statement] = /cluster a-new .*>$/m.exec(header.join("\n")) ?? [];
   const { resolved } = compileText(`${old}\n${statement}`);

@@ -40,7 +40,7 @@ test.each([
 
 test("label object all reaches each object and each template of pods and Jobs", () => {
   const text = `cluster a distributed < milvus 2.5.27; storage pulsar(3); proxy x2..4; monitor; attu
-    backup { to s3 "s:443" { bucket dumps } }
+    backup { to s3 "s:443" { bucket dumps; credentials identity } }
     target k8s { ingress "m.example.com"; label pod proxy "team" "edge"; label object all "team" "search" } >`;
   const objects = emitted(compileProgram(text).resolved[0], k8s)
     .filter(({ path }) => path.endsWith(".yaml"))

@@ -14,7 +14,7 @@ import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } fr
 import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
-import { matchForms } from "./forms.ts";
+import { matchForms, withoutNotInherited } from "./forms.ts";
 import { readGuess, withoutFutileFixes } from "./guesses/guess.ts";
 import { withLastHelp } from "./guesses/last-help.ts";
 import type { Attempt } from "./guesses/report.ts";
@@ -172,7 +172,11 @@ function bindGroup(
   const { text: name, span: nameSpan } = written.name;
   const { report } = binder;
   const settings = bindBlock(binder, written, entry, group, scope);
-  const match = matchingForm(report, written, entry, group);
+  const ownValues = withoutNotInherited(entry, group.values);
+  const match = matchingForm(report, written, entry, {
+    ...group,
+    values: ownValues ?? group.values,
+  });
   if (match === undefined) return undefined;
   const [first] = group.values;
   if (entry.settingsBy && first && own(entry.settingsBy, first.text.text) === undefined) {
@@ -192,7 +196,7 @@ function bindGroup(
   const words = joinSpans(start, group.values.at(-1)?.span ?? nameSpan);
   const keyword = entry.keyword ?? (name as Keyword);
   const bound = { keyword, name, nameSpan, words, entry, form: match.form, args, settings };
-  return { key: keyOf(bound), ...bound };
+  return { key: keyOf(bound), ...bound, ...(ownValues && { isNotInherited: true }) };
 }
 
 /** Returns the form that matches the arguments. Reports an error if none matches. */

@@ -71,6 +71,8 @@ export interface Statement {
   readonly form: Form;
   readonly args: ReadonlyMap<string, readonly BoundValue[]>;
   readonly settings: Body;
+  /** Set if the arguments end with `not-inherited`. That word is part of `words`, but not of `form`. */
+  readonly isNotInherited?: true;
 }
 
 /** Entries by key, in source order. */

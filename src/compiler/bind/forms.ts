@@ -1,5 +1,11 @@
 /** Matches a statement's arguments against its allowed forms, and finds the missing or wrong argument. */
-import { type Argument, describeForm, type Entry, type Form } from "../../../grammar/entry.ts";
+import {
+  type Argument,
+  describeForm,
+  type Entry,
+  type Form,
+  notInherited,
+} from "../../../grammar/entry.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import type * as ast from "../syntax/ast.ts";
 
@@ -32,6 +38,16 @@ export function matchForms(entry: Entry, values: readonly ast.Value[]): Match {
   if (furthest >= values.length && isMissing) return { kind: "missing" };
   if (words.length > 0) return { kind: "word", index: furthest, words: [...new Set(words)] };
   return { kind: "surplus", index: furthest };
+}
+
+/** Returns the values before a final `not-inherited`. Undefined if that word is missing, or is a needed argument. */
+export function withoutNotInherited(
+  entry: Entry,
+  values: readonly ast.Value[],
+): readonly ast.Value[] | undefined {
+  const [last, others] = [values.at(-1), values.slice(0, -1)];
+  const isMarked = entry.acceptsRisk && last !== undefined && isWord(last, notInherited);
+  return isMarked && matchForms(entry, others).kind === "fits" ? others : undefined;
 }
 
 /** In `egress anywere 443`, the word is no wrong range. A range has digits, and no component is spelt like these. */

@@ -12,6 +12,7 @@ import { isName } from "./evaluate.ts";
 import { inherit } from "./inherit.ts";
 import { type LoadedFile, visibleFiles, withImportLabel } from "./load.ts";
 import { forMode } from "./modes.ts";
+import { inheritablePart } from "./not-inherited.ts";
 import { reportUnusedRemovals } from "./removals.ts";
 import { reportUpperCase } from "./reports.ts";
 
@@ -80,7 +81,9 @@ export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly
     const { inherited, mode, lineage } = merged;
     const own = cache.get(cluster) ?? noBody;
     reportUnusedRemovals(report, inherited, own);
-    const body = mode ? inheritOnce(forModeOnce(inherited, mode.text))(own) : merged.body;
+    const body = mode
+      ? inheritOnce(forModeOnce(inherited, mode.text))(own)
+      : inheritOnce(inherited)(own);
     return [
       {
         name: name?.text ?? "",
@@ -142,7 +145,7 @@ function checkName(name: ast.Text, report: BindReport): void {
 
 /** A cluster's body and mode after inheritance. */
 interface Merged {
-  /** With the roles of both modes, because a child may have the other one. */
+  /** What children inherit. It has the roles of both modes, because a child may have the other one. */
   readonly body: Body;
   /** The body of the parent. */
   readonly inherited: Body;
@@ -194,7 +197,7 @@ function mergeParents(
   }
   for (const one of line.reverse()) {
     if (known === undefined) return undefined;
-    const body = inheritOnce(known.body)(bodies.get(one) ?? noBody);
+    const body = inheritOnce(known.body)(inheritablePart(bodies.get(one) ?? noBody));
     const lineage: Lineage = { declaration: one, parent: known.lineage };
     known = { body, inherited: known.body, mode: one.mode ?? known.mode, lineage };
     merged.set(one, known);

@@ -106,6 +106,8 @@ export interface ExternalChoice {
   readonly certificate?: Certificate | undefined;
   /** The Secret with the CA of an object store or of Kafka, if that is a private one. */
   readonly authority?: string | undefined;
+  /** Set by `verify off`. */
+  readonly isUnverified?: boolean | undefined;
   /** The value for `kafka.saslMechanisms` in milvus.yaml. */
   readonly saslMechanism?: string | undefined;
   readonly rootPath?: string | undefined;
@@ -189,7 +191,7 @@ export interface ExternalUse {
   /** The allowed settings, in addition to `root-path` and `tls`. */
   readonly settings: readonly string[];
   /** The settings allowed in `tls on { … }`. */
-  readonly tls?: readonly ("certificate" | "ca")[];
+  readonly tls?: readonly ("certificate" | "ca" | "verify")[];
   /** Help text on how to configure a login. Shown if `credentials` is used but the product does not support it. */
   readonly login?: string;
   /** Addresses may start with `SCHEME://`, or with `SCHEME+ssl://` for TLS. */

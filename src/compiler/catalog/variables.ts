@@ -55,7 +55,7 @@ export function unlessConfigured(
   return config.has(normalizeKey(name)) ? [] : optional(name, value);
 }
 
-/** Where Milvus has the private CA of an external service. */
+/** Where Milvus has a private CA that one of its settings names. */
 export function authorityPath(service: string): string {
   return `/milvus/authorities/${service}.crt`;
 }

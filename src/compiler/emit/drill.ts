@@ -68,6 +68,7 @@ export function copyProgram(
     deployment.host !== undefined || blocks.some(([block]) => !isKubernetes(block));
   const statements = [
     ...more,
+    ...(deployment.ownChoices ?? []),
     ...deployment.dependencies.flatMap((one) => ownStore(deployment, one, copy)),
     ...(hasHostPorts ? ownPorts(deployment) : []),
     // A named folder or claim belongs to the original.

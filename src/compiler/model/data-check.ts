@@ -119,12 +119,11 @@ function objectParts(deployment: Deployment): readonly string[] {
   ];
 }
 
-/** Where Milvus has the certificate of the object store's private authority. */
+/** Where Milvus has the object store's private CA, unless that is among the image's CAs, where curl finds it. */
 function authorityFile(deployment: Deployment): string | undefined {
-  const secret = externalOf(deployment, "objects")?.authority;
   return deployment.components
     .find(isMilvus)
-    ?.secretFiles.find((one) => one.secret === secret && one.key === "ca.crt")?.path;
+    ?.secretFiles.find(({ path }) => path.endsWith("/authorities/s3.crt"))?.path;
 }
 
 /** The keys that the script reads with `setting` to compare the stores. */

@@ -306,6 +306,8 @@ export const Deployment = z.strictObject({
   /** Only if the cluster has a standby, or is one. */
   replication: z.optional(Replication),
   allowances: z.array(Allowance),
+  /** With `backup`: the statements that children don't inherit, but that a cluster for testing a restore needs. */
+  ownChoices: z.optional(z.array(Name)),
   /** The image for load balancers. Targets add these themselves, so they are not in `components`. */
   balancerImage: Name,
   /** The settings of each `target` block, in source order. */

@@ -12,6 +12,7 @@ import {
   textArgument,
   valuesOf,
 } from "../bind/bound.ts";
+import { meansUnmanagedRoot } from "../bind/not-inherited.ts";
 import { assumptions } from "../model/assumptions.ts";
 import { allowancePath, allowedCodePath } from "../model/origins.ts";
 import type { Allowance, Component, Deployment, TargetSetting } from "../model/schema.ts";
@@ -98,7 +99,9 @@ export function allowances(
   components: readonly Component[],
   knownCodes: readonly string[],
 ): Allowance[] {
-  const written = entriesOf(context.cluster.body, "allow");
+  const written = entriesOf(context.cluster.body, "allow").filter(
+    (one) => !meansUnmanagedRoot(one),
+  );
   return written
     .flatMap((bound): Allowance[] => {
       const code = argumentOf(bound, "code") as BoundValue;

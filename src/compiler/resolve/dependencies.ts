@@ -192,6 +192,7 @@ export function readExternal(
       product.kind !== "metadata" && tls !== undefined && hasWord(tls, "on")
         ? authorityOf(context, tls, name)
         : undefined,
+    isUnverified: isUnverified(context, product, tls, name),
     saslMechanism: wordOf(sasl),
     rootPath: textArgument(setting("root-path"), "path"),
     bucket: textArgument(setting("bucket"), "bucket"),
@@ -199,6 +200,21 @@ export function readExternal(
     tenant: textArgument(setting("tenant"), "tenant"),
     namespace: textArgument(setting("namespace"), "namespace"),
   };
+}
+
+function isUnverified(
+  context: DeployContext,
+  product: Product,
+  tls: Bound | undefined,
+  name: string,
+): boolean {
+  const verify = tls?.settings.get("verify");
+  if (tls === undefined || verify === undefined) return false;
+
+  context.record.written(["externals", name, "verify"], verify.words);
+  // For other products, the setting itself is an error.
+  if (product.external?.tls?.includes("verify")) requireSetting(context, tls, "ca", "verify");
+  return hasWord(verify, "off");
 }
 
 function endpointOf(

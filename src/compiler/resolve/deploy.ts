@@ -4,6 +4,7 @@ import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
 import type { FileKey, Span } from "../../base/text/source.ts";
 import { argumentOf, type Body, enabled, hasWord, numberOf, textArgument } from "../bind/bound.ts";
+import { printOwnChoices } from "../bind/not-inherited.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import type {
   ClusterContext,
@@ -138,6 +139,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   record.written(["dataCheck"], dataCheck?.words);
   const balancer = body.get("target:compose")?.settings.get("balancer");
   record.written(["balancerImage"], balancer?.settings.get("image")?.words);
+  const ownChoices = printOwnChoices(body);
   const deployment: Deployment = {
     name: cluster.name,
     file: cluster.document.source.name.replace(/^.*[\\/]/, ""),
@@ -186,6 +188,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     folderBackup: folderBackupOf(context),
     logFiles: logFilesOf(context),
     allowances: allowances(context, components, plan.knownCodes),
+    ...(backup && ownChoices.length > 0 && { ownChoices: [...ownChoices] }),
     targets: targetSettings(context, components),
   };
   return { value: { deployment, origins: record }, diagnostics };

@@ -132,8 +132,8 @@ export function backupOf(context: DeployContext, configured: Configured): Backup
     usualDeadline,
   );
   const places =
-    'Say where to store the backups: put `to s3 "HOST:PORT" { bucket BUCKET }` in its block ' +
-    'or, on Compose, `to "./backups"`.';
+    'Say where to store the backups: put `to s3 "HOST:PORT" { bucket BUCKET; credentials secret NAME }` ' +
+    'in its block or, on Compose, `to "./backups"`.';
   requireSetting(context, bound, "to", "backup", places);
   const to = bound.settings.get("to");
   const product = productOf(wordOf(to) ?? "") as Product;

@@ -9,6 +9,7 @@ import {
 } from "../bind/bound.ts";
 import { readVariable } from "../bind/dictionary/logins.ts";
 import { literalKafkaUser } from "../bind/hints.ts";
+import { meansUnmanagedRoot } from "../bind/not-inherited.ts";
 import type {
   Certificate,
   Credentials,
@@ -74,6 +75,11 @@ export function credentialsIn(
   setting: Bound,
 ): Credentials | undefined {
   const { settings } = setting;
+  if (hasWord(setting, "identity")) {
+    reportUnusedKeys(context, setting);
+    return undefined;
+  }
+
   reportUnusedLogin(context, setting, product.name);
   const isGiven = hasWord(setting, "given");
   if (!hasWord(setting, "secret") && !isGiven) {
@@ -140,6 +146,15 @@ function loginSecret(credentials: Bound, product: string): string | undefined {
   return hasWord(credentials, "given") ? `${product}-login` : textArgument(credentials, "secret");
 }
 
+function reportUnusedKeys({ report }: DeployContext, credentials: Bound): void {
+  for (const { name, words: at } of credentials.settings.values())
+    report("unknown-statement", "setting", {
+      at,
+      params: { owner: "`credentials identity`", name },
+      help: "A cloud identity has no keys. Remove either this setting or the word `identity`.",
+    });
+}
+
 /** A login is either a Secret with its `keys`, or two values. */
 function reportUnusedLogin({ report }: DeployContext, credentials: Bound, product: string): void {
   const secret = loginSecret(credentials, product);
@@ -195,8 +210,9 @@ export function rootPassword(context: DeployContext): Template | undefined {
   // An invalid setting in the block has its own error, and may be meant as `root`.
   const [attempt] = authorization?.settings.invalid?.values() ?? [];
   const source = 'the Milvus default, which is the publicly known password "Milvus"';
-  context.record.writtenOr(["authorization", "root"], root?.words ?? attempt, source);
-  if (root === undefined) return undefined;
+  const stated = root ?? entriesOf(context.cluster.body, "allow").find(meansUnmanagedRoot);
+  context.record.writtenOr(["authorization", "root"], stated?.words ?? attempt, source);
+  if (root === undefined || meansUnmanagedRoot(root)) return undefined;
   if (!hasWord(root, "secret")) return valueText(root);
   const name = textArgument(root, "secret") ?? "";
   const hint = "the Milvus root password, at most 72 characters";

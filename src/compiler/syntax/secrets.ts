@@ -38,7 +38,7 @@ const kindsByKeyword = once((table: Entries) => {
 
 /** Only names and reasons follow these words. */
 const beforeNames = new Set(
-  "allow cluster file generated given import keys off passwords secret".split(" "),
+  "allow cluster file generated given import keys off passwords secret unmanaged".split(" "),
 );
 
 /** Returns `source`, of which the secrets of a program are hidden from now on. */

@@ -5,6 +5,7 @@
  * cannot hide a later loss.
  */
 
+import type { SourceFile } from "../../base/text/source.ts";
 import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { commentLine } from "../../compiler/emit/yaml.ts";
 import type { Allowance, Deployment } from "../../compiler/model/schema.ts";
@@ -96,7 +97,8 @@ function acceptancesInProgram(
   deployment: Deployment,
 ): readonly Acceptance[] {
   const used =
-    before.resolved?.deployment.allowances.map(allowanceKey) ?? allowancesInHeader(before);
+    before.resolved?.deployment.allowances.map(allowanceKey) ??
+    allowancesInHeader(sourcesOf(before));
   return allowancesOf(change, deployment).map((allowance) => ({
     reason: allowance.reason,
     isUsedUp: used.includes(allowanceKey(allowance)),
@@ -113,8 +115,8 @@ export function allowancesOf(change: Change, deployment: Deployment): readonly A
 }
 
 /** The header of the main file lists the `allow` statements that the program had, in all releases (emit/header.ts). */
-function allowancesInHeader(snapshot: Snapshot): readonly string[] {
-  return sourcesOf(snapshot)
+export function allowancesInHeader(files: readonly SourceFile[]): readonly string[] {
+  return files
     .flatMap(({ text }) => [...text.matchAll(/^# Allowed: ([\w-]+)(?: for ([\w-]+))?:(.*)/gm)])
     .map(([, code = "", component, reason = ""]) => allowanceKey({ code, component, reason }));
 }

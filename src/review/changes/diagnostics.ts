@@ -52,7 +52,7 @@ export const changeCodes = defineCodes({
       "a default has changed since the cluster was deployed, and the cluster file relies on it",
     background:
       "`build` and `apply` stop if a new default would cut off clients, change a data store or change the Milvus " +
-      "version. `allow` accepts the new defaults, but neither another Milvus version nor a loss of data.",
+      "version. `allow` accepts the new defaults of one update, but neither another Milvus version nor a loss of data.",
     help: "Run the command again with --fix, which writes the old defaults into the cluster file.",
     source: "milvusc explain compatibility",
     messages: {

@@ -159,7 +159,7 @@ function resolveAlone(source: SourceFile, knownCodes: readonly string[]): Resolu
   const load = () => ({ problem: "missing", text: "" }) as const;
   return resolve([source], {
     load,
-    knownCodes: [...knownCodes, "invalid-version", "default-root-password"],
+    knownCodes: [...knownCodes, "invalid-version", "unclaimed-attu"],
   });
 }
 

@@ -144,10 +144,11 @@ function authorizationAsDeployed(state: string, { deployment, merged }: Comparis
   const guard = managementSwitchOf(deployment.milvusVersion);
   const isClosed = guard && flagState(settingOf(merged, guard.key)?.text ?? "") === "on";
   const isOpen = isAtLeast(deployment.milvusVersion, firstManagementSwitch) && !isClosed;
-  const statement = isOpen ? "authorization on { management open }" : "authorization on";
-  return mayOverridePassword(deployment)
-    ? statement
-    : `${statement}; allow default-root-password "REASON"`;
+  const settings = [
+    ...(mayOverridePassword(deployment) ? [] : ["root unmanaged"]),
+    ...(isOpen ? ["management open"] : []),
+  ];
+  return settings.length > 0 ? `authorization on { ${settings.join("; ")} }` : "authorization on";
 }
 
 /** One role is enough: the coordinator creates the user. */

@@ -11,7 +11,8 @@ import { targets } from "../../../targets/all.ts";
 import { emitted, errorsOf, isSupported } from "../../generator/compiled.ts";
 import { compileSources, compileText } from "../../support/compile.ts";
 
-const backup = 'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket dumps } }';
+const backup =
+  'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket dumps; credentials identity } }';
 const s3 = 'external s3 "s3.example.com:443" { bucket vectors }';
 
 /** Compiles the original together with the file that its header asks for. */

@@ -59,7 +59,8 @@ describe.each(onKubernetes)("on %s", (target) => {
     ["target k8s { clients namespace shop }", [namespace("shop")]],
     ["target k8s { clients all }", ["everybody"]],
     ["expose client 19530", ["everybody"]],
-    [login, ["everybody"]],
+    [login, [{ podSelector: {} }]],
+    ["tls mutual { certificate secret t; ca secret ca }", [{ podSelector: {} }]],
     ["authorization off; target k8s { service load-balancer }", ["everybody"]],
   ])("`%s` admits %j", async (statements, clients) => {
     expect(clientsIn(await outputOf(clusterWith(statements), target))).toEqual(clients);
@@ -92,6 +93,7 @@ test.each([
   ["authorization on", "2.6.27", ["default-root-password"]],
   ["authorization on", "2.3.5", ["default-root-password"]],
   ['authorization on; allow default-root-password "changed with a client"', "2.6.27", []],
+  ["authorization on { root unmanaged }", "2.6.27", []],
   [login, "2.3.5", []],
   [login, "3.0.2", ["unavailable-setting"]],
   ["authorization on { root secret root; management open }", "3.0.2", []],
@@ -106,7 +108,8 @@ test.each([
 
 describe.each(targets)("the management port on %s", (target) => {
   const backup = (settings: string): string =>
-    `backup "0 2 1 * *" { to s3 "s3.example.com:443" { bucket dumps; credentials secret s3 }; ${settings} }`;
+    `backup "0 2 1 * *" { to s3 "s3.example.com:443" { bucket dumps; credentials secret s3 }; ${settings} }; ` +
+    "target compose { scheduler crontab }";
   const settingIn = async (text: string, key: string): Promise<string | undefined> =>
     new RegExp(`^[^#\\n]*\\b${key}: (\\w+)`, "m").exec(await outputOf(text, target))?.[1];
 

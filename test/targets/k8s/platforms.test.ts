@@ -11,7 +11,7 @@ import {
 } from "./manifests.ts";
 
 const withJobs =
-  'storage pulsar(3); backup "0 2 * * *" { deadline 6h; to s3 "s3.example.com:443" { bucket dumps } }';
+  'storage pulsar(3); backup "0 2 * * *" { deadline 6h; to s3 "s3.example.com:443" { bucket dumps; credentials identity } }';
 
 test("a range of replicas has an autoscaler and no fixed count", () => {
   const all = manifests(clusterWith("", "querynode x1..8 { cpu 2; memory 5Gi..10Gi }"));

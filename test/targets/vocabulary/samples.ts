@@ -15,7 +15,7 @@ const cluster = (body: string, mode = "standalone", milvus = "2.6.27") =>
   `cluster p ${mode} < milvus ${milvus}; ${body} >`;
 const store = 's3 "s3.example.com:443"';
 const backup = (own = "", to = "credentials secret d") =>
-  `backup "0 2 * * *" { to ${store} { bucket dumps; ${to} }; ${own} }`;
+  `backup "0 2 * * *" { to ${store} { bucket dumps; ${to} }; ${own} }; target compose { scheduler crontab }`;
 
 /** Each component with the statement that holds its settings at `@`. `%` is the place for other statements. */
 export const subjects: readonly (readonly [statement: string, subject: string, text: string])[] = [
@@ -166,6 +166,7 @@ const others: Readonly<Record<string, string>> = {
   "external region": s3("«region north»"),
   "external tls": 'external kafka "k:9093" { «tls on» }',
   "external tls certificate": 'external etcd "e:2379" { tls on { certificate secret «a|b» } }',
+  "external tls verify": s3("credentials secret s; tls on { ca secret corp; «verify off» }"),
   "external tls ca": s3("credentials secret s; tls on { «ca secret corp» }"),
   "external sasl":
     'external kafka "k:9093" { credentials secret k { keys "username" "password" }; «sasl SCRAM-SHA-512» }',
@@ -184,7 +185,7 @@ const others: Readonly<Record<string, string>> = {
   "backup deadline": backup("«deadline 77m»"),
   "backup to bucket": backup().replace("dumps", "dumps«2»"),
   "backup to region": backup("", "«region north»"),
-  "backup to tls ca": backup("", "tls on { «ca secret corp» }"),
+  "backup to tls ca": backup("", "credentials secret d; tls on { «ca secret corp» }"),
   expose: "«expose minio.console 127.0.0.1:9001»",
   "network members": cluster(
     "network back { members all }; network front { members proxy«, minio» }",
@@ -256,6 +257,8 @@ const others: Readonly<Record<string, string>> = {
   "target compose selinux": 'target compose { data all "./volumes"; «selinux shared» }',
   "target compose balancer image":
     'cluster a distributed < proxy x2; target compose { «balancer { image "haproxy:3.1.1" }» } >',
+  "target compose scheduler":
+    'backup "0 2 * * *" { to "~/b" }; target compose { «scheduler crontab» }',
   "target compose restart": "target compose { «restart always» }",
   "target k8s claim-protection": "target k8s { «claim-protection off» }",
   "target k8s pod-management": "target k8s { «pod-management ordered» }",

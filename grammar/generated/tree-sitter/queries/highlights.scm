@@ -8,7 +8,7 @@
 (value (text (Word) @variable))
 ((value (text (Word) @number)) (#match? @number "^x?[0-9]"))
 ((value (text (Word) @constant.builtin))
-  (#any-of? @constant.builtin "PLAIN" "SCRAM-SHA-256" "SCRAM-SHA-512" "all" "always" "and" "anywhere" "argo-cd" "assigned" "aws" "azure" "below" "bfloat16" "binary" "bridge" "chart" "client" "closed" "cluster-ip" "configmap" "count" "dedicated" "development" "devices" "each" "env" "except" "existing" "extends" "external" "file" "fixed" "float16" "float32" "flux" "for" "gcp" "gcs" "generated" "given" "host" "inline" "int8" "internal" "key" "lines" "load-balancer" "milvusc" "mutual" "name" "namespace" "no" "no-execute" "no-schedule" "node-port" "of" "off" "on" "on-failure" "open" "ordered" "parallel" "prefer-no-schedule" "private" "process" "production" "s3" "secret" "server" "shared" "skip" "suffix" "system" "test" "unless-stopped" "v2" "v3" "v6" "v8" "zone"))
+  (#any-of? @constant.builtin "PLAIN" "SCRAM-SHA-256" "SCRAM-SHA-512" "all" "always" "and" "anywhere" "argo-cd" "assigned" "aws" "azure" "below" "bfloat16" "binary" "bridge" "chart" "client" "closed" "cluster-ip" "configmap" "count" "crontab" "dedicated" "development" "devices" "each" "env" "except" "existing" "extends" "external" "file" "fixed" "float16" "float32" "flux" "for" "gcp" "gcs" "generated" "given" "host" "identity" "inline" "int8" "internal" "key" "lines" "load-balancer" "milvusc" "mutual" "name" "namespace" "no" "no-execute" "no-schedule" "node-port" "of" "off" "on" "on-failure" "open" "ordered" "parallel" "prefer-no-schedule" "private" "process" "production" "s3" "secret" "server" "shared" "skip" "suffix" "system" "test" "unless-stopped" "unmanaged" "v2" "v3" "v6" "v8" "zone"))
 (members (Word) @number)
 (Text) @string
 

@@ -23,6 +23,7 @@ export const codesByStake = {
     "missing-authorization",
     "exposed-store",
     "exposed-console",
+    "unclaimed-attu",
     "exposed-metrics",
     "known-vulnerability",
     "default-root-password",

@@ -36,8 +36,8 @@ export const milvusTerms: readonly Term[] = [
     words: "schedule | CronJob cron",
     write: 'backup "$SCHEDULE" { … }',
     note:
-      'Its block needs a destination, such as `to s3 "HOST:PORT" { bucket BUCKET }`, or `to "./backups"` on ' +
-      "Compose.",
+      'Its block needs a destination, such as `to s3 "HOST:PORT" { bucket BUCKET; credentials secret NAME }`, or ' +
+      '`to "./backups"` on Compose.',
   },
   { words: "| retention retain", in: "backup", write: "backup > keep $COUNT" },
   {

@@ -63,6 +63,15 @@ const firstVisitor = {
   unless: ["ATTU_ADMIN_PASSWORD", "ATTU_AUTH_MODE"],
 };
 
+/**
+ * Returns whether the first visitor of Attu 3 can create its administrator. Attu only creates one itself if it has
+ * both variables, and it has no accounts in the mode `none`. `textOf` returns an empty text for an unset variable.
+ */
+export function hasOpenSetupForm(image: string, textOf: (variable: string) => string): boolean {
+  const hasAdministrator = textOf("ATTU_ADMIN_USER") !== "" && textOf("ATTU_ADMIN_PASSWORD") !== "";
+  return hasDatabase(image) && !hasAdministrator && textOf("ATTU_AUTH_MODE") !== "none";
+}
+
 /** Attu 3 has the variables of Attu 2 with a prefix (zilliztech/attu README.md @2.5.12, @3.0). */
 function tlsOf(
   { certificate, attuCertificate }: ClusterContext,

@@ -55,13 +55,25 @@ function clientVariables(
 export const authorityKey = "minio.ssl.tlsCACert";
 
 /**
+ * Returns whether the object store's private CA is mounted over the image's bundle of CAs. That is the only place
+ * from which the C++ client takes a CA and still verifies (zilliztech/milvus-operator pkg/controllers/storage_tls.go).
+ * Go programs also read the single files beside it, so they keep trusting the public CAs.
+ */
+export function replacesSystemBundle(store: ExternalChoice | undefined): boolean {
+  return store?.kind === "s3" && store.authority !== undefined && !store.isUnverified;
+}
+
+/**
  * Empties the placeholder `/path/to/public.crt`, so that the C++ client verifies against the CAs of the image. It finds
  * them: 3.0 verifies by default, and so did 2.3 before it had the key, with the libcurl 7.86.0 that Milvus keeps up to
- * 2.6 (internal/core/conanfile.py). A private CA must stay in the key, because the Go client gets it from there.
+ * 2.6 (internal/core/conanfile.py).
  */
-function authority(context: ClusterContext, { tls, kind, authority }: ExternalChoice): Variable[] {
+function authority(
+  context: ClusterContext,
+  { tls, kind, isUnverified }: ExternalChoice,
+): Variable[] {
   const name = "MINIO_SSL_TLS_CA_CERT";
-  if (authority !== undefined) return [variable(name, authorityPath(kind))];
+  if (isUnverified) return [variable(name, authorityPath(kind))];
   const hasPlaceholder = hasFeature(context.milvusVersion, "placeholderAuthority");
   return tls && hasPlaceholder ? unlessConfigured(context, name, "") : [];
 }
@@ -95,7 +107,7 @@ export const s3 = cloudStore("aws", {
   name: "s3",
   summary: "Amazon S3 or a compatible object store",
   source: "milvus-io/milvus configs/milvus.yaml (minio.cloudProvider: aws)",
-  external: { settings: ["bucket", "region", "credentials"], tls: ["ca"] },
+  external: { settings: ["bucket", "region", "credentials"], tls: ["ca", "verify"] },
   addressKey: "minio.address",
 });
 

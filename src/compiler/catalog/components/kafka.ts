@@ -1,6 +1,7 @@
 /** Kafka without ZooKeeper: every member is both broker and controller. */
 import { addressText } from "../../model/queries.ts";
 import type { Check, Component, Template, Variable } from "../../model/schema.ts";
+import { systemAuthorities } from "../../model/trust.ts";
 import type {
   ClusterContext,
   DefaultSizes,
@@ -42,6 +43,7 @@ import {
   text,
   variable,
 } from "../variables.ts";
+import { replacesSystemBundle } from "./cloud-stores.ts";
 
 const name = "kafka";
 const brokerPort = 9092;
@@ -201,18 +203,25 @@ function clientVariables(
     external === undefined
       ? addresses(name, count, brokerPort)
       : external.endpoints.map(addressText).join(",");
+  const authority = authorityOf(context, external);
   return [
     ...queueVariables(context, name),
     variable("KAFKA_BROKER_LIST", brokers),
     ...(external === undefined ? [] : security(external, credentials)),
     // Milvus reads the CA only if `kafka.ssl.enabled` is set (kafka_client.go @2.6.16).
-    ...(external?.authority === undefined
+    ...(authority === undefined
       ? []
-      : [
-          variable("KAFKA_SSL_ENABLED", "true"),
-          variable("KAFKA_SSL_TLS_CA_CERT", authorityPath(name)),
-        ]),
+      : [variable("KAFKA_SSL_ENABLED", "true"), variable("KAFKA_SSL_TLS_CA_CERT", authority)]),
   ];
+}
+
+/** Returns the file or folder with Kafka's CAs, unless librdkafka finds them in the image's bundle. */
+function authorityOf(
+  { objects }: ClusterContext,
+  external: ExternalChoice | undefined,
+): string | undefined {
+  if (external?.authority !== undefined) return authorityPath(name);
+  return external?.tls && replacesSystemBundle(objects.external) ? systemAuthorities : undefined;
 }
 
 /** Milvus 2.2 and early 2.3 ignore KAFKA_SECURITY_PROTOCOL unless a user is set (kafka_client.go @2.3.0). */

@@ -2,6 +2,7 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Connection, Health, Volume } from "../../model/schema.ts";
+import { systemBundle } from "../../model/trust.ts";
 import type {
   Certificate,
   ClusterContext,
@@ -11,6 +12,7 @@ import type {
   PlannedRole,
   Sizes,
 } from "../catalog.ts";
+import { replacesSystemBundle } from "../components/cloud-stores.ts";
 import { etcdTlsFolder } from "../components/etcd.ts";
 import { milvusImage } from "../images.ts";
 import type { Call, RoleName } from "../lines.ts";
@@ -206,7 +208,13 @@ function secretFilesOf(context: ClusterContext, role: RoleName): PlannedComponen
   const authorities = [objects, queue].flatMap(({ external }) =>
     external?.authority === undefined
       ? []
-      : [{ secret: external.authority, key: "ca.crt", path: authorityPath(external.kind) }],
+      : [
+          {
+            secret: external.authority,
+            key: "ca.crt",
+            path: replacesSystemBundle(external) ? systemBundle : authorityPath(external.kind),
+          },
+        ],
   );
   return [
     ...shown,

@@ -1,5 +1,7 @@
 /** Cloud identities: how a pod gets one, and where it asks for its tokens. */
+
 import type { Component, Deployment, External } from "../../model/schema.ts";
+import { identityAnnotations } from "../../model/trust.ts";
 
 type Cloud = NonNullable<Component["cloudIdentity"]>[number];
 
@@ -20,17 +22,17 @@ interface Binding {
 
 export const bindings: Readonly<Record<Identity["cloud"], Binding>> = {
   aws: {
-    annotation: "eks.amazonaws.com/role-arn",
+    annotation: identityAnnotations.aws,
     pattern: /^arn:aws[\w-]*:iam::\d+:role\/\S+$/,
     example: "arn:aws:iam::123456789012:role/milvus",
   },
   gcp: {
-    annotation: "iam.gke.io/gcp-service-account",
+    annotation: identityAnnotations.gcp,
     pattern: /^[^@\s]+@\S+\.gserviceaccount\.com$/,
     example: "milvus@PROJECT.iam.gserviceaccount.com",
   },
   azure: {
-    annotation: "azure.workload.identity/client-id",
+    annotation: identityAnnotations.azure,
     podLabel: "azure.workload.identity/use",
     pattern: /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i,
     example: "00000000-0000-0000-0000-000000000000",

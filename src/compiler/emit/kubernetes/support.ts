@@ -246,7 +246,8 @@ function checkBackupFolder(deployment: Deployment, { unsupported }: SharedLimits
   const folder = deployment.folderBackup?.folder;
   if (folder !== undefined) {
     const help =
-      "Back up to an object store with `to s3 ENDPOINT { bucket BUCKET }`, or only build this " +
+      "Back up to an object store with `to s3 ENDPOINT { bucket BUCKET; credentials secret NAME }`, " +
+      "or only build this " +
       "cluster with `--target compose`.";
     unsupported("folder", ["folderBackup", "folder"], { folder }, help);
   }

@@ -3,6 +3,7 @@ import { seaweedFolder } from "../../catalog/stores/seaweed-folder.ts";
 import { formatBytes } from "../../model/quantity.ts";
 import { isMilvus, totalBytes } from "../../model/queries.ts";
 import type { Component, Confinement, Deployment, Variable, Volume } from "../../model/schema.ts";
+import { systemBundle } from "../../model/trust.ts";
 import { noted, type Yaml } from "../artifact.ts";
 import { takeName } from "../target.ts";
 import type { Layout } from "./layout.ts";
@@ -175,9 +176,10 @@ export function temporaryDisk(volume: Volume, layout: Layout, owner: Component):
 
 /** Creates one volume (`secrets-N`) and one mount for each folder that holds secret files. */
 export function secretVolumes(
-  files: Component["secretFiles"],
+  all: Component["secretFiles"],
   { first = 1, defaultMode }: { readonly first?: number; readonly defaultMode?: Yaml } = {},
 ) {
+  const files = all.filter(({ path }) => path !== systemBundle);
   const folderOf = (path: string) => path.slice(0, path.lastIndexOf("/"));
   const folders = [...new Set(files.map(({ path }) => folderOf(path)))];
   const sourcesOf = (folder: string) => {
@@ -190,13 +192,39 @@ export function secretVolumes(
     });
   };
   const nameOf = (index: number) => `secrets-${first + index}`;
+  const bundle = bundleVolumes(all);
   return {
-    volumes: folders.map((folder, index): Yaml => {
-      return { name: nameOf(index), projected: { defaultMode, sources: sourcesOf(folder) } };
-    }),
-    mounts: folders.map((folder, index): Yaml => {
-      return { name: nameOf(index), mountPath: folder, readOnly: true };
-    }),
+    numbered: folders.length,
+    volumes: [
+      ...folders.map((folder, index): Yaml => {
+        return { name: nameOf(index), projected: { defaultMode, sources: sourcesOf(folder) } };
+      }),
+      ...bundle.volumes,
+    ],
+    mounts: [
+      ...folders.map((folder, index): Yaml => {
+        return { name: nameOf(index), mountPath: folder, readOnly: true };
+      }),
+      ...bundle.mounts,
+    ],
+  };
+}
+
+/** A private CA replaces a single file, so that the public CAs in the same folder stay. */
+function bundleVolumes(files: Component["secretFiles"]): Pick<PodVolumes, "volumes" | "mounts"> {
+  const name = "object-store-ca";
+  const bundles = files.filter(({ path }) => path === systemBundle);
+  return {
+    volumes: bundles.map(({ secret, key }) => ({
+      name,
+      projected: { sources: [{ secret: { name: secret, items: [{ key, path: key }] } }] },
+    })),
+    mounts: bundles.map(({ key, path }) => ({
+      name,
+      mountPath: path,
+      subPath: key,
+      readOnly: true,
+    })),
   };
 }
 

@@ -37,7 +37,7 @@ export function statedDoors(layout: Layout): readonly Door[] {
 
 /**
  * Publishing on a loopback address opens a port only to the namespace and to `kubectl port-forward`. Without an
- * `expose`, the client port is opened further if clients must log in, or if the cluster file says who may connect.
+ * `expose`, the client port is only opened further by `clients`, a load balancer, a node port or a route.
  */
 function openingOf(
   component: Component,
@@ -54,9 +54,7 @@ function openingOf(
   );
   if (isOnPublicAddress || ownDoors.some(({ opens }) => opens)) return "everybody";
 
-  const { authorization, tls } = layout.deployment;
-  const expectsOthers =
-    authorization || tls === "mutual" || layout.options.clients.length + ownDoors.length > 0;
+  const expectsOthers = layout.options.clients.length + ownDoors.length > 0;
   if (expectsOthers && publications.some(({ isDefault }) => isDefault)) return "everybody";
 
   return publications.length > 0 ? "namespace" : undefined;

@@ -1,4 +1,5 @@
 import type { Component } from "../../model/schema.ts";
+import { systemBundle } from "../../model/trust.ts";
 import { remove } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -67,7 +68,9 @@ function collisionOf(
     "/var/lib/milvus",
     "/data-check",
     ...volumes.map((one) => one.path),
-    ...secretFiles.map((one) => one.path.slice(0, one.path.lastIndexOf("/"))),
+    ...secretFiles.map((one) =>
+      one.path === systemBundle ? one.path : one.path.slice(0, one.path.lastIndexOf("/")),
+    ),
   ];
   return (
     ofImage.find((one) => isWithin(one, path)) ??

@@ -11,7 +11,7 @@ import { defineRule, message } from "../rule.ts";
 const store = 'external s3 "s3.example.com:443" { bucket vectors';
 const authorities = ["minio.ssl.tlsCACert", "kafka.ssl.tlsCaCert"];
 /** The public CAs and the sample certificates. */
-const ofImage = /^(?:\/etc\/ssl\/certs\/ca-certificates\.crt$|(?:\/milvus\/)?configs\/cert\/)/;
+const ofImage = /^(?:\/etc\/ssl\/certs(?:\/ca-certificates\.crt)?$|(?:\/milvus\/)?configs\/cert\/)/;
 
 export const unmountedFile = defineRule({
   code: "unmounted-file",

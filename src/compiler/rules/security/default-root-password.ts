@@ -16,11 +16,12 @@ export const defaultRootPassword = defineRule({
   why: 'Until the password is changed, anyone can log in as "root" with the password "Milvus".',
   help:
     "Add `root secret NAME` to the block of `authorization`. If the cluster is " +
-    "already running, also see `milvusc explain passwords`. If you set the password " +
-    'some other way, add `allow default-root-password "REASON"`.',
+    "already running, also see `milvusc explain passwords`. If you have changed the password " +
+    'some other way, add `allow default-root-password "REASON" not-inherited`.',
   source: "milvus-io/milvus configs/milvus.yaml @2.4.7, common.security.defaultRootPassword",
   messages: {
     known: message`the root user has the well-known default password`,
+    unmanaged: message`the cluster file doesn't set the root password, so it may still be the well-known default`,
     unset: message`Milvus ${"version"} can't set the root password at startup`,
   },
   examples: {
@@ -57,7 +58,12 @@ export const defaultRootPassword = defineRule({
     const fix = edit(`read the root password from the secret "${name}-root"`, (words) =>
       withSetting(words, `root secret "${name}-root"`),
     );
-    report("known", { at, fixes: [fix], ...(severity && { severity }) });
+    const isUnmanaged = context.written(["authorization", "root"]) !== undefined;
+    report(isUnmanaged && context.names === undefined ? "unmanaged" : "known", {
+      at,
+      fixes: [fix],
+      ...(severity && { severity }),
+    });
   },
   yaml: {
     via: "program",

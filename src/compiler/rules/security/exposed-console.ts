@@ -2,11 +2,17 @@ import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import { noticeOf } from "../../model/queries.ts";
 import type { Workload } from "../../read/view.ts";
-import { findPublished, loginVariantOf, requireCredentials } from "../ports/published.ts";
+import {
+  findPublished,
+  loginVariantOf,
+  type PublishedPort,
+  requireCredentials,
+} from "../ports/published.ts";
 import { publishedComponent } from "../queries.ts";
-import { defineRule, message } from "../rule.ts";
+import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
 import { openingsOf, randomPortsOf } from "../view-queries.ts";
 import { attuOpeningsBeside, clientPortLabels } from "./open-client-port.ts";
+import { severityOfDefault } from "./required-choice.ts";
 
 export const exposedConsole = defineRule({
   code: "exposed-console",
@@ -25,8 +31,8 @@ export const exposedConsole = defineRule({
     service: message`"${"name"}" is open to other hosts through a ${"service"}`,
   },
   examples: {
-    wrong: "attu; expose attu 3000",
-    right: "attu; expose attu 127.0.0.1:3000",
+    wrong: "authorization off; attu; expose attu 3000",
+    right: "authorization off; attu; expose attu 127.0.0.1:3000",
   },
   check(context) {
     const { deployment, nameOf, report } = context;
@@ -48,6 +54,7 @@ export const exposedConsole = defineRule({
         ...(component.product === "attu" && noticeOf(component) && { why: noticeOf(component) }),
         ...advice,
         ...requireCredentials(context, port, "exposed-console"),
+        ...requireAuthorization(context, port),
       });
     }
   },
@@ -82,3 +89,21 @@ export const exposedConsole = defineRule({
     },
   },
 });
+
+/** Returns the error for an Attu that everybody reaches, if the cluster file has no `authorization`. */
+function requireAuthorization(
+  context: Omit<DeploymentContext<never>, "report">,
+  { listener, isNarrowed, advice }: PublishedPort,
+): Pick<RulePlace, "severity" | "help"> | undefined {
+  const isUnstated = ["exposed-console", "missing-authorization"].every(
+    (code) => severityOfDefault(context, ["authorization"], code) === "error",
+  );
+  if (listener.component?.product !== "attu" || isNarrowed || !isUnstated) return undefined;
+
+  const close = advice.help ?? "Publish the port on 127.0.0.1 only.";
+  const login = `add \`authorization on { root secret "${context.deployment.name}-root" }\``;
+  // In the other environments, an open Attu without a login is always an error.
+  const open =
+    context.environment === "development" ? ", or `authorization off` to let anyone in" : "";
+  return { severity: "error", help: `${close} If other hosts need access, ${login}${open}.` };
+}

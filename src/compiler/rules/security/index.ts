@@ -9,6 +9,7 @@ export { plaintextCredentials } from "./plaintext-credentials.ts";
 export { secretInConfig } from "./secret-in-config.ts";
 export { secretInVariable } from "./secret-in-variable.ts";
 export { shortCredentials } from "./short-credentials.ts";
+export { unclaimedAttu } from "./unclaimed-attu.ts";
 export { unencryptedCredentials } from "./unencrypted-credentials.ts";
 export { unknownImage } from "./unknown-image.ts";
 export { unmirroredImage } from "./unmirrored-image.ts";

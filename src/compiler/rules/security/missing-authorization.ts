@@ -5,7 +5,6 @@ import { clientPort } from "../../catalog/milvus/roles.ts";
 import { vulnerabilitiesOf } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
 import { isKubernetes } from "../../model/queries.ts";
-import { isOwn, placeOfRow } from "../../model/reach.ts";
 import { waysInOf } from "../../model/target-settings.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { settingOf, type Workload } from "../../read/view.ts";
@@ -13,7 +12,12 @@ import { standalone, withoutLogin } from "../examples.ts";
 import { addStatements, fixAt, write } from "../fixes.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
-import { doorsIn, findOpenClientPort, openClientPorts } from "./open-client-port.ts";
+import {
+  doorsIn,
+  findOpenClientPort,
+  findOverriddenWayIn,
+  openClientPorts,
+} from "./open-client-port.ts";
 import { severityOfDefault } from "./required-choice.ts";
 
 const switchKey = "common.security.authorizationEnabled";
@@ -31,21 +35,29 @@ function bypassAdvice(version: string | undefined): string {
 const programHelp =
   'Add `authorization on { root secret "NAME" }`. If the cluster is already running, see `milvusc explain passwords`.';
 
-/** Returns the first load balancer, node port, Ingress or gateway that leads to the client port. */
-function findWayIn(
-  context: Omit<DeploymentContext<never>, "report">,
-): { name: string; at: IrPath | Span; isOverride?: true } | undefined {
-  const { deployment, targets, tables } = context;
-  const [stated] = targets.filter(isKubernetes).flatMap((target) => waysInOf(deployment, target));
-  if (stated !== undefined || deployment.ownValues === undefined) return stated;
+interface WayIn {
+  readonly name: string;
+  readonly at: IrPath | Span;
+  readonly isOverride?: true;
+  readonly component?: "attu";
+}
 
-  for (const table of tables())
-    for (const row of table.rows) {
-      const { through: name, origin, to } = row;
-      if (name !== undefined && origin.key !== undefined && isOwn(to, table.client.name))
-        return { name, at: placeOfRow(context, table, row), isOverride: true };
-    }
-  return undefined;
+/** Returns the first load balancer, node port, Ingress or gateway that leads to the client port or to Attu. */
+function findWayIn(context: Omit<DeploymentContext<never>, "report">): WayIn | undefined {
+  const { deployment, targets } = context;
+  // Attu has its own client certificate, so mutual TLS doesn't keep its visitors out.
+  if (deployment.tls !== "mutual") {
+    const [stated] = targets.filter(isKubernetes).flatMap((target) => waysInOf(deployment, target));
+    if (stated !== undefined) return stated;
+
+    const toMilvus = findOverriddenWayIn(context);
+    if (toMilvus !== undefined) return { ...toMilvus, isOverride: true };
+  }
+
+  const toAttu = findOverriddenWayIn(context, "attu");
+  return (
+    toAttu && { ...toAttu, name: `${toAttu.name} to Attu`, isOverride: true, component: "attu" }
+  );
 }
 
 export const missingAuthorization = defineRule({
@@ -78,12 +90,13 @@ export const missingAuthorization = defineRule({
     const fixes =
       at === undefined ? fixAt(place([]), addStatements(statement)) : fixAt(at, write(statement));
 
-    const wayIn = deployment.tls === "mutual" ? undefined : findWayIn(context);
+    const wayIn = findWayIn(context);
     const severity = severityOfDefault(context, ["authorization"], "missing-authorization");
     if (wayIn !== undefined && severity !== undefined) {
       report("unstated", {
         at: wayIn.at,
         params: { door: wayIn.name },
+        ...(wayIn.component && { component: wayIn.component }),
         severity,
         help:
           `To require a login, add \`${statement}\`. To let in anyone who can reach that address, ` +

@@ -5,6 +5,7 @@ import type { Span } from "../../../base/text/source.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { type IrPath, publicationPath } from "../../model/origins.ts";
 import { isLoopback } from "../../model/queries.ts";
+import { isOwn, placeOfRow } from "../../model/reach.ts";
 import type { Publication } from "../../model/schema.ts";
 import { exposed, knownAt, ofKind } from "../../read/kubernetes/objects.ts";
 import { get, itemsAt, textAt } from "../../read/node.ts";
@@ -48,6 +49,22 @@ export function findOpenClientPort(
   return findPublished(context, "client").find(
     ({ listener, isNarrowed }) => listener.endpoint === "client" && !isNarrowed,
   )?.publication;
+}
+
+/** Returns the first load balancer, node port or route that overrides open to `pods`, or else to Milvus. */
+export function findOverriddenWayIn(
+  context: Omit<DeploymentContext<never>, "report">,
+  pods?: string,
+): { readonly name: string; readonly at: Span } | undefined {
+  if (context.deployment.ownValues === undefined) return undefined;
+
+  for (const table of context.tables())
+    for (const row of table.rows) {
+      const { through: name, origin, to } = row;
+      if (name !== undefined && origin.key !== undefined && isOwn(to, pods ?? table.client.name))
+        return { name, at: placeOfRow(context, table, row) };
+    }
+  return undefined;
 }
 
 /** The entries of a hand-written Compose file that open a role's client port to other hosts. */

@@ -24,7 +24,7 @@ export const unverifiedCertificate = defineRule({
   why:
     "While this setting has any value, the client that transfers segments and indexes skips certificate " +
     "verification. Anyone who can impersonate the object store can get that data.",
-  help: `Remove the setting. If you use a private CA, ${ownImage}.`,
+  help: "Remove the setting. If you use a private CA, add `tls on { ca secret NAME }` to the `external` block.",
   source:
     "milvus-io/milvus internal/core/src/storage/ChunkManager.cpp, #49436; " +
     "milvus-io/milvus-storage cpp/src/filesystem/s3/s3_client.cpp",
@@ -34,19 +34,20 @@ export const unverifiedCertificate = defineRule({
       to an empty string`,
   },
   examples: {
-    wrong: `${store} { ${settings}; tls on { ca secret "ca" } } >`,
-    right: `${store} { ${settings} } >`,
+    wrong: `${store} { ${settings}; tls on { ca secret "ca"; verify off } } >`,
+    right: `${store} { ${settings}; tls on { ca secret "ca" } } >`,
   },
   check({ deployment, origins, report }) {
     const external = externalOf(deployment, "objects");
     if (!external?.tls || !valueOfKey(deployment, authorityKey)) return;
     // `unsupported-tls` and `unavailable-config-key` report a version without the key.
     if (!readsKey(deployment.milvusVersion, dependencyOf(deployment, "objects").product)) return;
+    const verify = ["externals", external.name, "verify"] as const;
     report("set", {
       params: { key: authorityKey },
-      ...(external.authority === undefined
+      ...(origins.spanOf(verify) === undefined
         ? { at: keyPath({ deployment, origins }, authorityKey) }
-        : { at: ["externals", external.name, "tls"], help: `Remove \`ca\`, and ${ownImage}.` }),
+        : { at: verify, help: "Remove `verify off`." }),
     });
   },
   yaml: {

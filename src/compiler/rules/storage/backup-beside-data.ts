@@ -17,8 +17,9 @@ export const backupBesideData = defineRule({
     bucket: message`backups are stored in bucket "${"bucket"}", which also stores Milvus's data`,
   },
   examples: {
-    wrong: 'backup "0 2 * * *" { to s3 "minio:9000" { bucket "dumps" } }',
-    right: 'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }',
+    wrong: 'backup "0 2 * * *" { to s3 "minio:9000" { bucket "dumps"; credentials secret dumps } }',
+    right:
+      'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps"; credentials secret dumps } }',
   },
   check({ deployment, targets, report }) {
     const { backup, externals } = deployment;

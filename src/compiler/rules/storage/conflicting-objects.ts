@@ -39,8 +39,7 @@ const words = {
 
 export const conflictingObjects = defineWorkspaceRule({
   code: "conflicting-objects",
-  // Unless both name one context, the two Milvus clusters may be deployed to different Kubernetes clusters.
-  severity: "warning",
+  severity: "error",
   summary: "two clusters generate Kubernetes objects with the same names",
   why: "Applying one cluster will overwrite the other's workloads and Services, and take over its data.",
   help: helpFor("namespace"),
@@ -83,8 +82,8 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
           see: [{ at: other, message: isShared ? "both clusters use this" : "also used here" }],
           fixes: ownName(later, isShared ? [] : [later, earlier]),
           help: helpFor(words[later.variant]),
-          ...(isCertain(later, earlier) && {
-            severity: "error",
+          severity: isRefused(later, earlier) ? "error" : "warning",
+          ...(hasSameContext(later, earlier) && {
             help: `Both clusters have the same \`context\`, so use a different ${words[later.variant]} for each.`,
           }),
           ...(later.variant === "backup" && {
@@ -174,7 +173,7 @@ function takenBefore(
   owners.set(key, known);
   known.push(later);
   const rivals = known.filter((earlier) => mayShareKubernetes(earlier, later));
-  return rivals.find((earlier) => isCertain(earlier, later)) ?? rivals[0];
+  return rivals.find((earlier) => isRefused(earlier, later)) ?? rivals[0];
 }
 
 /**
@@ -186,16 +185,18 @@ function mayShareKubernetes(first: ClaimedName, second: ClaimedName): boolean {
   return comparePlacements(first.placement, second.placement) !== "apart";
 }
 
-/** Whether `apply` would overwrite one with the other. */
-function isCertain(first: ClaimedName, second: ClaimedName): boolean {
-  const { context } = first.placement;
-  if (context === undefined || context !== second.placement.context) return false;
+/** Whether both are installed with this name. Only `host` or `context` shows that two clusters run apart. */
+function isRefused(first: ClaimedName, second: ClaimedName): boolean {
   return (
     first.isInstalled &&
     second.isInstalled &&
-    comparePlacements(first.placement, second.placement) === "same" &&
     !isConflictAllowed("conflicting-objects", first.one.deployment, second.one.deployment)
   );
+}
+
+function hasSameContext({ placement }: ClaimedName, other: ClaimedName): boolean {
+  const isNamed = placement.context !== undefined && placement.context === other.placement.context;
+  return isNamed && comparePlacements(placement, other.placement) === "same";
 }
 
 /** The span that sets the name. Falls back to the span of the cluster's name. */

@@ -3,6 +3,7 @@ import type { Resolved } from "../../model/origins.ts";
 import {
   compareDockerHosts,
   dockerHostNames,
+  isConflictAllowed,
   isDockerConflictCertain,
 } from "../../model/placement.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -14,7 +15,7 @@ import { isSamePlace } from "./sharing.ts";
 export const duplicateProject = defineWorkspaceRule({
   code: "duplicate-project",
   severity: "error",
-  summary: "two clusters on the same host use the same Compose project name",
+  summary: "two clusters use the same Compose project name, and may run on the same host",
   why:
     "Containers and volumes are named after the project, so starting one " +
     "cluster will replace the other and use its data.",
@@ -43,7 +44,9 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
       const others = byProject.get(project) ?? [];
       byProject.set(project, [...others, one]);
       const certain = others.find((other) => isCertain(one.deployment, other.deployment));
-      const earlier = certain ?? others.find((other) => mayMeet(one.deployment, other.deployment));
+      const rivals = others.filter((other) => mayMeet(one.deployment, other.deployment));
+      const refused = rivals.find((other) => isRefused(one.deployment, other.deployment));
+      const earlier = certain ?? refused ?? rivals[0];
       if (earlier === undefined) continue;
       const path = ["targets", "compose", "project"] as const;
       const isInherited = isSamePlace(one.origins.placeOf(path), earlier.origins.placeOf(path));
@@ -63,7 +66,7 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
       else
         report("perhaps", {
           ...place,
-          severity: "warning",
+          severity: refused === undefined ? "warning" : "error",
           help: uncertainHelp,
         });
     }
@@ -83,9 +86,17 @@ function isCertain(one: Deployment, other: Deployment): boolean {
   return isSameProject(one, other) && isDockerConflictCertain("duplicate-project", one, other);
 }
 
+/** Only `host` or `context` shows that two clusters run apart. A variable may differ in each one's `.env`. */
+function isRefused(one: Deployment, other: Deployment): boolean {
+  return hasFixedProjects(one, other) && !isConflictAllowed("duplicate-project", one, other);
+}
+
+function hasFixedProjects(...deployments: readonly Deployment[]): boolean {
+  return deployments.every((deployment) => typeof projectOf(deployment) === "string");
+}
+
 function isSameProject(one: Deployment, other: Deployment): boolean {
-  const isFixed = [one, other].every((each) => typeof projectOf(each) === "string");
-  return isFixed && compareDockerHosts(one, other) === "same";
+  return hasFixedProjects(one, other) && compareDockerHosts(one, other) === "same";
 }
 
 /** Clusters of one name in two programs are variants for different sites, unless both name the same host. */

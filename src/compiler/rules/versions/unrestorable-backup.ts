@@ -2,7 +2,7 @@ import { hasFeature, isAtLeast, lines } from "../../catalog/version.ts";
 import { defineRule, message } from "../rule.ts";
 import { usesStorageV3 } from "./unsupported-backup.ts";
 
-const to = 'to s3 "s3.example.com:443" { bucket "dumps" }';
+const to = 'to s3 "s3.example.com:443" { bucket "dumps"; credentials secret dumps }';
 
 export const unrestorableBackup = defineRule({
   code: "unrestorable-backup",

@@ -8,7 +8,8 @@ import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { lossesOf } from "../storage/losses.ts";
 
-const backup = 'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }';
+const backup =
+  'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps"; credentials secret dumps } }';
 
 const storageV3 = "common.storage.useLoonFFI";
 
@@ -71,7 +72,8 @@ export const unsupportedBackup = defineRule({
           params: { product: external.product },
           why,
           help:
-            "Back up to an object store with `to s3 ENDPOINT { bucket BUCKET }`, which reads the " +
+            "Back up to an object store with `to s3 ENDPOINT { bucket BUCKET; credentials secret NAME }`, " +
+            "which reads the " +
             "collections through Milvus.",
         });
       for (const { group, inMemory } of lossesOf(deployment))

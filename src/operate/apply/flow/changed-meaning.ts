@@ -1,7 +1,7 @@
 /** Stops `apply` if a new default would change the installed cluster. This also works without the earlier files. */
 
 import type { View } from "../../../compiler/read/view.ts";
-import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { sideOf, sourcesOf } from "../../../review/changes/files/snapshot.ts";
 import {
   changedMeaningError,
   pinsFor,
@@ -61,16 +61,21 @@ async function describeCluster(
 
   // A rollback is meant to change the version.
   const keepsVersion = last.milvus === wanted.milvus || request.procedure === "--rollback";
+  const earlierOutput = findEarlierOutput(session);
+  const isOfOldRelease =
+    earlierOutput?.stamp !== undefined && hasOlderDefaults(earlierOutput.stamp);
   const cluster = {
     old: running ?? toView(last, built.view),
     release: record?.release ?? assumedRelease,
     milvusVersion: keepsVersion ? undefined : last.milvus,
     isStopped: running === undefined,
+    files: isOfOldRelease ? sourcesOf(earlierOutput) : undefined,
     target: await built.snapshot.entry.load(),
     written: built.resolved,
   };
 
-  const isEdit = record?.release === undefined && (await isEditOfCurrentFiles(session, cluster));
+  const isEdit =
+    record?.release !== lastChangeOfMeaning && (await isEditOfCurrentFiles(session, cluster));
   return isEdit ? { ...cluster, release: lastChangeOfMeaning } : cluster;
 }
 

@@ -7,7 +7,7 @@ import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { setStatements } from "../../../compiler/syntax/edit.ts";
 import { locate } from "../../../compiler/syntax/find.ts";
-import { type Snapshot, sideOf } from "../files/snapshot.ts";
+import { type Snapshot, sideOf, sourcesOf } from "../files/snapshot.ts";
 import { acceptsNewDefaults, changedMeaningError, pinsFor } from "./changed-meanings.ts";
 import type { EarlierCluster, Pin } from "./pin.ts";
 import { mayNeedPins, releaseOfStamp } from "./releases.ts";
@@ -35,7 +35,8 @@ export async function readEarlierClusters(
     if (stamp === undefined || written === undefined || old === undefined) continue;
 
     const [release, milvusVersion] = [releaseOfStamp(stamp), stamp.milvusVersion];
-    earlier.push({ old, release, milvusVersion, target: await entry.load(), written });
+    const files = sourcesOf(snapshot);
+    earlier.push({ old, release, milvusVersion, files, target: await entry.load(), written });
   }
   return earlier;
 }
@@ -61,11 +62,15 @@ export function migrate(
     `${identify(written)} ${path.map(([words]) => words)}`;
   for (let round = 0; round < roundLimit && migrated.length > 0; round += 1) {
     const now = resolve(sources);
-    const found = migrated.flatMap((earlier) => {
-      const { written } = earlier;
-      const pinned = now.find((cluster) => identify(cluster) === identify(written));
-      return (pinned ? pinsFor(earlier, pinned) : []).map((pin) => ({ ...pin, written }));
-    });
+    // The order of the cluster files decides in which of two clusters a conflict is reported.
+    const all = now.flatMap((pinned) =>
+      migrated
+        .filter(({ written }) => identify(written) === identify(pinned))
+        .map((earlier) => ({ ...earlier, pinned })),
+    );
+    const found = all.flatMap((cluster) =>
+      pinsFor(cluster, cluster.pinned, all).map((pin) => ({ ...pin, written: cluster.written })),
+    );
     // If two targets want different values, the first one wins, and `diff` reports the change for the other.
     const fresh = uniqueBy(found, keyOf).filter((pin) => !pins.map(keyOf).includes(keyOf(pin)));
     if (fresh.length === 0) break;

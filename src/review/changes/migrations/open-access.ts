@@ -1,5 +1,7 @@
-/** Finds the pins for the access that milvusc 0.18 gave by default, so that an update cuts no client off. */
+/** Finds the pins for the access that earlier releases gave by default, so that an update cuts no client off. */
 
+import { hasDatabase } from "../../../compiler/catalog/components/attu.ts";
+import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
@@ -13,18 +15,31 @@ import { admitsOnlyNamespace } from "../../../compiler/model/reach.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf } from "../../../compiler/read/view.ts";
 import { exposedStore } from "../../../compiler/rules/ports/exposed-store.ts";
-import type { Rule } from "../../../compiler/rules/rule.ts";
 import { defaultRootPassword } from "../../../compiler/rules/security/default-root-password.ts";
 import { exposedConsole } from "../../../compiler/rules/security/exposed-console.ts";
 import { missingAuthorization } from "../../../compiler/rules/security/missing-authorization.ts";
+import { unclaimedAttu } from "../../../compiler/rules/security/unclaimed-attu.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
 import type { Grant } from "../access/grants.ts";
 import { readGrants } from "../access/table.ts";
-import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
+import { errorsOf, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 
+/** In release 0.18, ports were open unless the cluster file closed them. */
 export function accessPins(cluster: MigratedCluster): readonly Pin[] {
   const finders = [clientPins, authorizationPins, rootPins, managementPins, storeLoginPins];
   return finders.flatMap((find) => find(cluster));
+}
+
+/** In release 0.19, authentication opened the client port, Attu needed no login, and children inherited all pins. */
+export function loginPins(cluster: MigratedCluster): readonly Pin[] {
+  const { old } = cluster;
+  const isMutual = resolvedOf(settingOf(old, "common.security.tlsMode")) === "2";
+  const hadLogin = wasOn(cluster, authorizationKey) || isMutual;
+  return [
+    ...(hadLogin && isKubernetes(cluster.target.name) ? clientPins(cluster) : []),
+    ...(settingOf(old, rootPasswordKey) === undefined ? rootPins(cluster) : []),
+    ...attuPins(cluster),
+  ];
 }
 
 /** Returns whether everybody had such access. The saved state of a stopped cluster has no ports, so that is assumed. */
@@ -39,17 +54,6 @@ function wasOn({ old }: MigratedCluster, key: string): boolean {
 
 const authorizationKey = "common.security.authorizationEnabled";
 
-/** Returns the components in which a rule finds an error. A finding about the whole cluster has none. */
-function errorsOf(
-  rule: Rule,
-  { pinned, target }: MigratedCluster,
-): readonly (string | undefined)[] {
-  return rule
-    .run([pinned], { targetsOf: () => [target.name], tableOf: () => target.reach(pinned) })
-    .filter(({ diagnostic }) => diagnostic.severity === "error")
-    .map(({ diagnostic }) => diagnostic.component);
-}
-
 function clientPins(cluster: MigratedCluster): readonly Pin[] {
   const { deployment, pinned, target } = cluster;
   if (!clientPublications(deployment).some((publication) => publication.isDefault)) return [];
@@ -61,7 +65,7 @@ function clientPins(cluster: MigratedCluster): readonly Pin[] {
     if (!wasOpen(cluster, isClientPort)) return [];
     return [
       {
-        path: [["expose client", String(clientPort)]],
+        path: [["expose client", `${clientPort} not-inherited`]],
         why: "clients on other hosts could no longer connect",
         alternative: `If only this host needs to connect, add ${loopback} yourself instead of using --fix.`,
       },
@@ -73,10 +77,10 @@ function clientPins(cluster: MigratedCluster): readonly Pin[] {
   if (!wasOpen(cluster, ({ isForClients }) => isForClients)) return [];
   return [
     {
-      path: [[`target ${target.name}`], ["clients", "all"]],
+      path: [[`target ${target.name}`], ["clients", "all not-inherited"]],
       why: "clients in other namespaces could no longer connect",
       alternative:
-        "To admit only some namespaces, add `clients namespace NAME` to the `target` block instead of `clients all`.",
+        "To admit only some namespaces, add `clients namespace NAME` to the `target` block instead of using --fix.",
     },
   ];
 }
@@ -87,20 +91,48 @@ function authorizationPins(cluster: MigratedCluster): readonly Pin[] {
   if (!wasOpen(cluster, ({ isForClients }) => isForClients)) return [];
   return [
     {
-      path: [["authorization", "off"]],
+      path: [["authorization", "off not-inherited"]],
       why: "the build would fail, because a load balancer, Ingress or gateway now needs `authorization on` or `off`",
       alternative: "To require authentication instead, see `milvusc explain passwords`.",
     },
   ];
 }
 
-/** A `root` setting would name a Secret that does not exist yet, and Milvus would not start. */
+function attuPins(cluster: MigratedCluster): readonly Pin[] {
+  const oldAttu = cluster.old.workloads.find(({ product }) => product === "attu");
+  if (oldAttu === undefined || !wasOpen(cluster, ({ key }) => key.startsWith("attu"))) return [];
+
+  const needsChoice =
+    isDefault(cluster, ["authorization"]) &&
+    [missingAuthorization, exposedConsole].some((rule) => errorsOf(rule, cluster).includes("attu"));
+  const choicePin: Pin = {
+    path: [["authorization", "off not-inherited"]],
+    why: "the build would fail, because Attu now needs `authorization on` or `off` if other hosts can reach it",
+    alternative: "To require authentication instead, see `milvusc explain passwords`.",
+  };
+
+  const needsAdministrator =
+    hasDatabase(resolvedOf(oldAttu.image) ?? "") && errorsOf(unclaimedAttu, cluster).length > 0;
+  const administratorPin: Pin = {
+    path: [["allow unclaimed-attu", '"Attu was already running" not-inherited']],
+    why: "the build would fail, because Attu now needs an administrator if other hosts can reach it",
+    alternative:
+      "If Attu has no account yet, its first visitor will become the administrator. To prevent that, see " +
+      "`milvusc explain unclaimed-attu`.",
+  };
+  return [...(needsChoice ? [choicePin] : []), ...(needsAdministrator ? [administratorPin] : [])];
+}
+
+/** A `root secret` would name a Secret that does not exist yet, and Milvus would not start. */
 function rootPins(cluster: MigratedCluster): readonly Pin[] {
   if (!wasOn(cluster, authorizationKey) || errorsOf(defaultRootPassword, cluster).length === 0)
     return [];
   return [
     {
-      path: [["allow default-root-password", '"the root password is not set by this file"']],
+      path: [
+        ["authorization", "on"],
+        ["root", "unmanaged"],
+      ],
       why: "the build would fail, because `authorization on` now needs a root password",
       alternative:
         'Unless you have changed it, the root password is the public "Milvus". To replace it, add ' +
@@ -127,7 +159,7 @@ function managementPins(cluster: MigratedCluster): readonly Pin[] {
     {
       path: [
         ["authorization", "on"],
-        ["management", "open"],
+        ["management", "open not-inherited"],
       ],
       why: key
         ? "the web UI and other tools on port 9091 would be rejected unless they send a password"
@@ -155,7 +187,7 @@ function storeLoginPins(cluster: MigratedCluster): readonly Pin[] {
     {
       path: [
         [`storage ${product}`, members > 1 ? `(${members})` : ""],
-        ["credentials", `{ access-key ${user}; secret-key ${password} }`],
+        ["credentials", `not-inherited { access-key ${user}; secret-key ${password} }`],
       ],
       why: `the build would fail, because ${product} now needs explicit \`credentials\` if its port is published`,
       alternative:

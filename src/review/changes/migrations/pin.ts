@@ -1,11 +1,14 @@
 /**
  * When a default changes, the same cluster file deploys something else. A "pin" is a statement, such as
- * `storage etcd(3)`, that writes the old default into the file, so that the existing cluster stays as it is.
+ * `storage etcd(3)`, that writes the old default into the file, so that the existing cluster stays as it is. A pin
+ * that accepts a risk ends with `not-inherited`, so that new children of the cluster get the safe default.
  */
+import type { SourceFile } from "../../../base/text/source.ts";
 import type { Target } from "../../../compiler/emit/target.ts";
 import type { IrPath, Resolved } from "../../../compiler/model/origins.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import type { View } from "../../../compiler/read/view.ts";
+import type { Rule } from "../../../compiler/rules/rule.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 
 export interface Pin {
@@ -26,6 +29,8 @@ export interface EarlierCluster {
   readonly milvusVersion: string | undefined;
   /** Set if `old` comes from the saved state of a stopped cluster, which lists neither ports nor network policies. */
   readonly isStopped?: boolean;
+  /** The files that `release` generated, if they are still there. */
+  readonly files?: readonly SourceFile[] | undefined;
   readonly target: Target;
   /** The cluster file as the user wrote it. No pin overrides one of its values. */
   readonly written: Resolved;
@@ -36,6 +41,22 @@ export interface MigratedCluster extends EarlierCluster {
   readonly pinned: Resolved;
   /** Short for `pinned.deployment`. */
   readonly deployment: Deployment;
+  /** The existing clusters that are built with this one for the same target. This one is among them. */
+  readonly together: readonly PinnedCluster[];
+}
+
+export type PinnedCluster = EarlierCluster & Pick<MigratedCluster, "pinned">;
+
+/** Returns the components in which a rule finds an error. A finding about the whole cluster has none. */
+export function errorsOf(
+  rule: Rule,
+  { pinned, target }: MigratedCluster,
+  compared: readonly Resolved[] = [pinned],
+): readonly (string | undefined)[] {
+  return rule
+    .run(compared, { targetsOf: () => [target.name], tableOf: (cluster) => target.reach(cluster) })
+    .filter(({ diagnostic, about }) => diagnostic.severity === "error" && about === pinned)
+    .map(({ diagnostic }) => diagnostic.component);
 }
 
 /** Returns whether the user left this value to the defaults. */

@@ -4,7 +4,7 @@ import { isFormat1, type Stamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 
 /** The newest release that has a row in `changedMeanings`. */
-export const lastChangeOfMeaning = "0.19.0";
+export const lastChangeOfMeaning = "0.20.0";
 
 /** Returns the release of milvusc that wrote a file. */
 export function releaseOfStamp(stamp: Stamp): string {

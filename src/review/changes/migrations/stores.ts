@@ -1,10 +1,14 @@
-/** Pins for the store defaults that changed in release 0.19. */
+/** Pins for the store defaults that changed in releases 0.19 and 0.20. */
+import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
 import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
-import { dependencyOf } from "../../../compiler/model/queries.ts";
+import { authorityPath } from "../../../compiler/catalog/variables.ts";
+import { dependencyOf, externalOf } from "../../../compiler/model/queries.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
-import { storeOf } from "../../../compiler/read/view.ts";
+import { settingOf, storeOf } from "../../../compiler/read/view.ts";
 import { listUnchosenSettings } from "../../../compiler/rules/survival/missing-store-choice.ts";
+import type { Level } from "../../../compiler/syntax/edit.ts";
+import { printText } from "../../../compiler/syntax/print.ts";
 import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 
 export function storePins(cluster: MigratedCluster): readonly Pin[] {
@@ -30,7 +34,7 @@ function woodpeckerPins(cluster: MigratedCluster): readonly Pin[] {
     (setting): Pin => ({
       path: [
         [`storage ${store.product}`, `(${store.members})`],
-        [setting, "off"],
+        [setting, "off not-inherited"],
       ],
       why: `the ${store.product} replicas would restart, which can make Woodpecker (Milvus's message queue) lose rows`,
       alternative,
@@ -67,4 +71,25 @@ function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
         `and set \`version ${release}\` in the \`storage etcd\` block.`,
     },
   ];
+}
+
+/** Keeps a private CA in the setting that turns verification off, so that Milvus doesn't restart. */
+export function authorityPins(cluster: MigratedCluster): readonly Pin[] {
+  const { old, deployment, isStopped } = cluster;
+  const secret = externalOf(deployment, "objects")?.authority;
+  const wasUnverified =
+    isStopped || resolvedOf(settingOf(old, authorityKey)) === authorityPath("s3");
+  if (secret === undefined || !wasUnverified || !isDefault(cluster, ["externals", "s3", "verify"]))
+    return [];
+
+  // A child's `tls` block replaces its parent's, so it needs the `ca` too.
+  const settings: readonly Level[] = [
+    ["ca", `secret ${printText(secret)}`],
+    ["verify", "off not-inherited"],
+  ];
+  return settings.map((setting) => ({
+    path: [["external s3"], ["tls", "on"], setting],
+    why: "Milvus would restart, and verify the object store's certificate against your CA for all transfers",
+    alternative: "It's safer to verify. To do that, use `verify on` instead of `verify off`.",
+  }));
 }

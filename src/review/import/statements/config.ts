@@ -2,6 +2,7 @@
 
 import type { Span } from "../../../base/text/source.ts";
 import type { Product, SelectedDependency } from "../../../compiler/catalog/catalog.ts";
+import { hasOpenSetupForm } from "../../../compiler/catalog/components/attu.ts";
 import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
 import {
   findKey,
@@ -21,10 +22,16 @@ import {
   managementSwitchOf,
   mayHaveNewKeys,
 } from "../../../compiler/catalog/version.ts";
-import { dependencyOf } from "../../../compiler/model/queries.ts";
+import { dependencyOf, isLoopback } from "../../../compiler/model/queries.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
-import { known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import { type Setting, type Store, settingOf } from "../../../compiler/read/view.ts";
+import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import {
+  type Setting,
+  type Store,
+  settingOf,
+  type View,
+  type Workload,
+} from "../../../compiler/read/view.ts";
 import { installedRoutes } from "../../../compiler/rules/security/open-client-port.ts";
 import type { Draft } from "../draft.ts";
 import { block, type Maybe, optional, quoted, statement, word } from "../statement.ts";
@@ -50,6 +57,7 @@ export function security(draft: Draft): Maybe[] {
   const mode = [undefined, "server", "mutual"][Number(resolvedOf(tls))];
   return [
     ...(isTrue(logins) ? authorizationOn(draft, logins?.at) : [authorizationOff(draft)]),
+    claimedAttu(draft),
     // The certificates of an adopted cluster stay where its own values mount them.
     mode !== undefined &&
       !draft.isAdoption &&
@@ -71,22 +79,39 @@ function authorizationOn(draft: Draft, at: Span | undefined): Maybe[] {
     hasFeature(version, "rootPassword");
   return [
     statement("authorization on", at, [
-      rootPassword(draft),
-      isOpen && statement("management open"),
+      rootPassword(draft) || (!hasPassword && !isCheck && statement("root unmanaged", at)),
+      isOpen && statement("management open not-inherited"),
     ]),
-    !hasPassword &&
-      !isCheck &&
-      statement('allow default-root-password "the imported files set no root password"', at),
   ];
 }
 
 /** A cluster file with a way in from outside must say that it wants no login. */
-function authorizationOff({ view, isAdoption }: Draft): Maybe {
+function authorizationOff({ view, isAdoption, isCheck }: Draft): Maybe {
   const hasService = view.workloads.some(
     ({ product, ports }) => product === "milvus" && ports.length > 0,
   );
   const hasRoute = installedRoutes({ view, servers: view.workloads }).length > 0;
-  return isAdoption && (hasService || hasRoute) && statement("authorization off");
+  const hasWayIn =
+    (isAdoption && (hasService || hasRoute)) || (!isCheck && findOpenAttu(view) !== undefined);
+  return hasWayIn && statement("authorization off not-inherited");
+}
+
+/** Returns Attu, if other hosts can reach it. */
+function findOpenAttu(view: View): Workload | undefined {
+  const attu = view.workloads.find(({ product }) => product === "attu");
+  const isPublished = attu?.ports.some(({ address }) => !isLoopback(currentText(address)));
+  const hasRoute = ["ingress", "route"].some((key) => view.values?.isOn("attu", key, "enabled"));
+  return isPublished || hasRoute ? attu : undefined;
+}
+
+/** An Attu that is already open has had its first visitor, and would ignore a new administrator. */
+function claimedAttu({ view, isCheck }: Draft): Maybe {
+  const attu = isCheck ? undefined : findOpenAttu(view);
+  const textOf = (name: string) => attu?.variables.get(name)?.value.text ?? "";
+  return (
+    hasOpenSetupForm(resolvedOf(attu?.image) ?? "", textOf) &&
+    statement('allow unclaimed-attu "Attu was already running" not-inherited', attu?.at)
+  );
 }
 
 /** Returns the variable with which each checkout turns authentication on or off, and its default. */

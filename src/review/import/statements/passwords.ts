@@ -146,7 +146,8 @@ export function credentials(draft: Draft, store: Store, login: Store["login"]): 
       (isKept ? plain : fromVariable(draft, variable, value));
     return statement(`${keyword} ${argument}`, value.at);
   };
-  return statement("credentials", at, [
+  const isOnlyDefault = isPublic && isDeployed && !isOwnChoice;
+  return statement(isOnlyDefault ? "credentials not-inherited" : "credentials", at, [
     setting("access-key", user),
     setting("secret-key", password),
   ]);

@@ -63,8 +63,10 @@ function durabilitySettings(
   const mustBeWritten = findUnsafeLogStore(view.stores) === store;
   const canHeal = store.members > 1 && isLikeMinio(store.product);
   return [
-    isUnsynced ? statement("sync off", at) : mustBeWritten && statement("sync on", at),
-    healOn || (canHeal && statement("heal off", at)),
+    isUnsynced
+      ? statement("sync off not-inherited", at)
+      : mustBeWritten && statement("sync on", at),
+    healOn || (canHeal && statement("heal off not-inherited", at)),
   ];
 }
 

@@ -66,7 +66,7 @@ export const storeRows: readonly ValueRow[] = [
     in: "backup",
     when: /^(?:\w+ )?([.~]*\/[\w./-]+)$/,
     write: 'HERE > to "$1"',
-    note: 'Kubernetes needs `to s3 "HOST:PORT" { bucket BUCKET }` instead.',
+    note: 'Kubernetes needs `to s3 "HOST:PORT" { bucket BUCKET; credentials secret NAME }` instead.',
   },
   {
     words: "to destination target store storage s3",
