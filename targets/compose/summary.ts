@@ -2,6 +2,23 @@
 import { defineCodes, message } from "../../src/base/diagnostics/define.ts";
 import type { TargetSummary } from "../../src/compiler/emit/target.ts";
 
+/** The other messages get "on Compose" in front of them if the cluster file names no target. */
+export const namingCompose = {
+  spread: message`\`spread\` has no effect on ${"components"}, because Compose runs everything on one host`,
+  cpu: message`Compose can't reserve CPU for ${"components"}, so only the CPU limit applies`,
+  range: message`Compose has no autoscaling, so it will always run the minimum number of replicas for
+    ${"components"}`,
+  monitor: message`\`${"setting"}\` in \`monitor\` has no effect on Compose, which runs its own Prometheus`,
+  logClaim: message`\`${"setting"}\` in \`log-files\` has no effect on Compose, which has no PVCs`,
+  newNetwork: message`Compose will create a new network, PROJECT_${"network"}, so containers on the existing
+    network "${"network"}" won't be able to connect`,
+  noVolume: message`the Compose project has no data volume with the key "${"key"}"`,
+  configMap: message`Compose can't mount ConfigMap "${"name"}"`,
+  reserved: message`the label "${"key"}" is reserved by Compose or milvusc`,
+  schedule: message`Compose has no scheduler, so backups won't run until you add a cron job`,
+  ipv6: message`${"external"} at ${"host"} will be unreachable, because the Compose networks don't have IPv6`,
+};
+
 const codes = defineCodes({
   "unsupported-by-compose": {
     severity: "error",
@@ -11,13 +28,8 @@ const codes = defineCodes({
     source:
       "compose-spec/compose-spec; compose-go template/template.go; docker/compose pkg/compose/create.go (v5)",
     messages: {
-      spread: message`\`spread\` has no effect on ${"components"}, because Compose runs everything on one host`,
-      cpu: message`Compose can't reserve CPU for ${"components"}, so only the CPU limit applies`,
+      ...namingCompose,
       disk: message`Docker volumes have no size limit, so ${"components"} could fill the host's disk`,
-      range: message`Compose has no autoscaling, so it will always run the minimum number of replicas for
-        ${"components"}`,
-      monitor: message`\`${"setting"}\` in \`monitor\` has no effect on Compose, which runs its own Prometheus`,
-      logClaim: message`\`${"setting"}\` in \`log-files\` has no effect on Compose, which has no PVCs`,
       opened: message`network "${"network"}" isn't internal, because ${"component"} has to connect to the external
         service ${"external"}`,
       notInternal: message`network "${"network"}" won't be internal, because ${"component"} has to connect to
@@ -27,8 +39,6 @@ const codes = defineCodes({
       notSingle: message`${"subject"} can't have a fixed name, because it doesn't run as a single ${"kind"}`,
       reservedName: message`the name "${"name"}" is reserved by Docker or milvusc`,
       brokerPort: message`${"component"} needs one fixed host port, because it advertises that port to its clients`,
-      newNetwork: message`Compose will create a new network, PROJECT_${"network"}, so containers on the existing
-        network "${"network"}" won't be able to connect`,
       members: message`network "${"network"}" has no members`,
       twice: message`two networks are both named "${"name"}"`,
       volumes: message`\`data ${"subject"}\` has no effect, because there is no persistent volume for it to apply to`,
@@ -37,12 +47,8 @@ const codes = defineCodes({
       keys: message`\`key\` needs one key per volume: expected ${"needed"}, found ${"given"}`,
       takenKey: message`another volume already uses the key "${"key"}"`,
       dataPath: message`\`data-path\` can't change the data folder of ${"subject"}`,
-      noVolume: message`the Compose project has no data volume with the key "${"key"}"`,
       noDevice: message`Docker can't create volume "${"key"}", because it has a "type" option but no "device" option`,
-      configMap: message`Compose can't mount ConfigMap "${"name"}"`,
       label: message`"${"suffix"}" will be treated as part of the folder name, not as an SELinux label`,
-      reserved: message`the label "${"key"}" is reserved by Compose or milvusc`,
-      schedule: message`Compose has no scheduler, so backups won't run until you add a cron job`,
       noSchedule: message`\`scheduler\` has no effect, because the cluster has no scheduled backup`,
       ownVersion: message`${"store"} will run without \`cap_drop\` and \`no-new-privileges\`, because you set its
         \`version\``,
@@ -53,7 +59,6 @@ const codes = defineCodes({
       ownNetwork: message`\`ports client\` can't keep Milvus off network "${"network"}", because the cluster also
         uses that network internally`,
       noClientPort: message`\`ports client\` has no effect, because ${"role"} isn't a member of this network`,
-      ipv6: message`${"external"} at ${"host"} will be unreachable, because the Compose networks don't have IPv6`,
       someRoles: message`${"roles"} can't join network "${"network"}" unless the other roles join it too: ${"others"}`,
       unjoined: message`if "${"host"}" is a container on network "${"network"}", it will be unreachable from
         ${"roles"}`,

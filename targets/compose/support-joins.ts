@@ -1,4 +1,6 @@
 /** Reports components that cannot join a shared network, or that need to and have not. */
+
+import { advising, toWrite } from "../../src/base/diagnostics/advice.ts";
 import type { Limits } from "../../src/compiler/emit/support.ts";
 import { accessRole, isMilvus } from "../../src/compiler/model/queries.ts";
 import { rolesOutside } from "./attachment.ts";
@@ -13,7 +15,7 @@ export function checkJoinedRoles(
   { unsupported }: ComposeLimits,
 ): void {
   const roles = deployment.components.filter(isMilvus).map(({ name }) => name);
-  const all = `Use \`members ${roles.join(", ")}\``;
+  const all = advising`Use ${toWrite(`members ${roles.join(", ")}`)}`;
   for (const one of joined) {
     const absent = roles
       .filter((name) => name !== accessRole(deployment) && one.setting.members.includes(name))
@@ -24,8 +26,8 @@ export function checkJoinedRoles(
       "someRoles",
       one.setting.path,
       { roles: absent.join(", "), network: one.name, others },
-      `Milvus roles must be able to reach each other on every network they join. ${all}, or list only \`proxy\` ` +
-        "if the network is just for clients.",
+      advising`Milvus roles must be able to reach each other on every network they join. ${all}, or list only
+        \`proxy\` if the network is just for clients.`,
     );
   }
 }
@@ -60,7 +62,8 @@ export function checkJoinedHosts(
       "unjoined",
       network.setting.path,
       { host, roles: callers.map((caller) => caller.name).join(", "), network: network.name },
-      `Set \`members ${[...members].join(", ")}\`${condition}. If "${host}" isn't a container, use its full host name.`,
+      advising`Set ${toWrite(`members ${[...members].join(", ")}`)}${condition}. If "${host}" isn't a container, use
+        its full host name.`,
     );
   }
 }

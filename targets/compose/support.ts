@@ -1,4 +1,6 @@
 /** Reports settings that Compose does not support. */
+
+import { advising, toWrite } from "../../src/base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { checkReach } from "../../src/compiler/emit/reach/check.ts";
 import { createLimits, type Limits } from "../../src/compiler/emit/support.ts";
@@ -32,7 +34,7 @@ import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
 import { isDockerName, isReservedLabel } from "./names.ts";
 import { reachOf } from "./reach.ts";
-import { summary } from "./summary.ts";
+import { namingCompose, summary } from "./summary.ts";
 import { checkJoinedHosts, checkJoinedRoles } from "./support-joins.ts";
 import { characters, checkNames } from "./support-names.ts";
 import { checkTexts } from "./support-texts.ts";
@@ -62,7 +64,10 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   checkSchedule(layout, limits);
   checkOwnImages(layout, limits);
   checkTexts(input, limits);
-  return [...limits.diagnostics, ...checkReach(input, reachOf(layout))];
+  const own = limits.diagnostics.map((limit) =>
+    Object.hasOwn(namingCompose, limit.variant ?? "") ? { ...limit, namesTarget: true } : limit,
+  );
+  return [...own, ...checkReach(input, reachOf(layout))];
 }
 
 /** A setting that Compose ignores. One diagnostic lists all components that use it. */
@@ -140,7 +145,7 @@ function checkLosses(
         "logClaim",
         ["logFiles", setting],
         { setting },
-        "Remove this setting. If the cluster is only for Kubernetes, add `target k8s { }`.",
+        advising`Remove this setting. If the cluster is only for Kubernetes, add ${toWrite("target k8s { }")}.`,
       );
   const remove = "Remove this setting. It only applies to Prometheus on Kubernetes.";
   const from = ["monitoring", "namespace"] as const;
@@ -321,9 +326,8 @@ function checkMounts({ deployment }: Layout, { dropped, unsupported }: ComposeLi
     for (const { base } of sources) {
       const [suffix] = /:[zZ]$/.exec(typeof base === "string" ? base : (base.default ?? "")) ?? [];
       const choice = suffix === ":Z" ? "private" : "shared";
-      const help =
-        `Remove the suffix, and add \`selinux ${choice}\`. If the folder already has data, \`milvusc build\` will ` +
-        "show you how to move it.";
+      const help = advising`Remove the suffix, and add ${toWrite(`selinux ${choice}`)}. If the folder already has
+        data, \`milvusc build\` will show you how to move it.`;
       if (suffix !== undefined) dropped("label", path, { suffix }, help);
     }
 }

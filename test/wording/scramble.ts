@@ -28,7 +28,7 @@ type Node = { type: string; start: number; end: number } & Record<string, any>;
  * one of these names. The texts that code searches for stay as they are, so such a search no longer finds anything.
  */
 const messageNames = new Set(
-  `message why help helpForProgram consequence remedy reason what summary note advice fact label warning
+  `message advising why help helpForProgram consequence remedy reason what summary note advice fact label warning
   warnings caveat caveats gap gaps unchecked dataWarning passed failed unknown skipped noteReply`.split(
     /\s+/,
   ),

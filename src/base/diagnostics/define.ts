@@ -53,6 +53,8 @@ export interface CodeDefinition {
   /** Follows `why` in `milvusc explain` and the reference, but isn't printed with each finding. */
   readonly background?: string;
   readonly help?: string;
+  /** The statements that `help` tells the user to write. See advice.ts. */
+  readonly advises?: readonly string[] | undefined;
   /** Is added to every help of this code. See data-warnings.ts. */
   readonly dataWarning?: string;
   /** A reference that backs up the check. */
@@ -73,7 +75,7 @@ export function defineCodes<const T extends CodeTable>(table: T): T {
 export interface Place
   extends Pick<
     Diagnostic,
-    "seen" | "commands" | "asksNothing" | "openPort" | "deadPort" | "advisedStatement"
+    "seen" | "commands" | "asksNothing" | "openPort" | "deadPort" | "advises"
   > {
   readonly at: Span;
   readonly params?: Values;
@@ -115,6 +117,7 @@ export function diagnosticOf(
 ): Diagnostic {
   const dataWarning = place.dataWarning ?? definition.dataWarning;
   const severity = place.severity ?? definition.severity;
+  const { advises } = place.help === undefined ? definition : place;
   return {
     code,
     severity,
@@ -129,7 +132,7 @@ export function diagnosticOf(
     ...(dataWarning && { dataWarning }),
     ...(place.asksNothing && severity === "note" && { asksNothing: true }),
     ...(place.harm && place.harm !== "none" && severity !== "note" && { harm: place.harm }),
-    ...(place.advisedStatement && { advisedStatement: place.advisedStatement }),
+    ...(advises && { advises }),
     ...(place.openPort && { openPort: place.openPort }),
     ...(place.deadPort && { deadPort: place.deadPort }),
     ...(place.seen && { seen: place.seen, commands: place.commands ?? [] }),

@@ -85,8 +85,10 @@ export interface Diagnostic {
   readonly subjects?: readonly string[] | undefined;
   /** Only while checking: the name of the cluster that has the finding, which may be about a line of its parent. */
   readonly cluster?: Span | undefined;
-  /** Only while binding: the statement that `help` advises instead of what the user wrote. */
-  readonly advisedStatement?: string | undefined;
+  /** Only while checking: the statements that `help` tells the user to write. See advice.ts. */
+  readonly advises?: readonly string[] | undefined;
+  /** Of a target's limit: the message says which target that is. */
+  readonly namesTarget?: boolean | undefined;
   /** Only while binding: the words that the user has to write anew, and whether `help` has all that replaces them. */
   readonly covers?: { readonly span: Span; readonly isAnswered: boolean } | undefined;
 }

@@ -5,7 +5,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { listed } from "../../base/text/lists.ts";
-import { textOfSpan } from "../../base/text/source.ts";
+import { type Span, textOfSpan } from "../../base/text/source.ts";
 import { clusterAt, type Located, locate } from "../syntax/find.ts";
 import { documentOf } from "../syntax/parse.ts";
 import { bind, bindCluster } from "./bind.ts";
@@ -13,16 +13,10 @@ import type { Body, Bound } from "./bound.ts";
 import { nested } from "./dictionary/term.ts";
 import { findReplaced } from "./repeats.ts";
 
-/** A statement for another cluster is left out, as in "write `ingress off` in a child". */
-const elsewhere = /(?: or `[^`]+`)? (?:to an? |in(?:to)? (?!`|the (?!cluster)|this |its ))/;
-const advice = /\b(?:write|add|use|set) `([^` ]+ [^`]+)`/;
-const advisedStatement = new RegExp(`${advice.source}(?!${elsewhere.source})`, "gi");
-const saysReplace = /\b(?:to replace|replacing|replaces) (?:your|any)|\binstead of|\bin place of/;
-const namedBlock = /(?<=the block of `)[\w-]+|(?<=the `)[\w-]+(?=[^`]*` block)/;
 /** No block takes these, and an error in each block around the diagnostic would be slow to make. */
 const clusterStatement = /^(?:storage|target|config) /;
 
-/** Returns the diagnostics, with "(replacing your …)" after each such statement of a help. */
+/** Returns the diagnostics, with "(replacing your …)" after each advised statement that replaces another. */
 export function withReplacements(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   // Many clusters get the same advice.
   const bodies = new Map<string, Body | undefined>();
@@ -31,37 +25,38 @@ export function withReplacements(diagnostics: readonly Diagnostic[]): readonly D
     return bodies.get(text);
   };
 
-  return diagnostics.map((diagnostic) => {
-    const { help, primary } = diagnostic;
-    const isProgram = !/\.(?:ya?ml|json)$/.test(primary.source.name);
-    if (help === undefined || !isProgram || saysReplace.test(help)) return diagnostic;
+  return diagnostics.map((original) => {
+    if (original.advises === undefined) return original;
+    const { advises, ...diagnostic } = original;
+    const isProgram = !/\.(?:ya?ml|json)$/.test(diagnostic.primary.source.name);
+    if (diagnostic.help === undefined || !isProgram) return diagnostic;
 
+    let { help } = diagnostic;
     const mentioned = new Set<Bound>();
-    const completed = help.replace(advisedStatement, (words, statement: string) => {
-      const replaced = listReplaced(statement, diagnostic, bindOnce).filter(
+    for (const statement of advises) {
+      const replaced = listReplaced(statement, diagnostic.primary, bindOnce).filter(
         (bound) => !mentioned.has(bound),
       );
+      if (replaced.length === 0) continue;
+
       for (const bound of replaced) mentioned.add(bound);
-      return replaced.length === 0
-        ? words
-        : `${words} (replacing your ${listed(replaced.map(nameStatement))})`;
-    });
-    return completed === help ? diagnostic : { ...diagnostic, help: completed };
+      const remark = `(replacing your ${listed(replaced.map(nameStatement))})`;
+      help = help.replace(`\`${statement}\``, (code) => `${code} ${remark}`);
+    }
+    return { ...diagnostic, help };
   });
 }
 
 function listReplaced(
   statement: string,
-  { primary, help = "" }: Diagnostic,
+  primary: Span,
   bindText: typeof bindAdvice,
 ): readonly Bound[] {
   const cluster = clusterAt(primary);
   if (cluster === undefined) return [];
 
-  // A setting belongs into the innermost block around the diagnostic that takes it, unless the help names another.
-  const around = clusterStatement.test(statement) ? [] : listHeads(locate(primary));
-  const [block = ""] = namedBlock.exec(help) ?? [];
-  const heads = around.some((head) => head.startsWith(block)) ? around : [];
+  // A setting belongs into the innermost block around the diagnostic that takes it.
+  const heads = clusterStatement.test(statement) ? [] : listHeads(locate(primary));
   const paths = [...heads.map((_, outer) => heads.slice(0, heads.length - outer)), []];
   const advice = paths.map((path) => bindText(nested([...path, statement]))).find(Boolean);
   return advice ? findReplaced(bind(cluster).value, advice) : [];

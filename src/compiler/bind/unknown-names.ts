@@ -2,6 +2,7 @@
 
 import { type Entry, own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
+import type { Advice } from "../../base/diagnostics/advice.ts";
 import { nearestFix, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
@@ -14,7 +15,6 @@ import type { BindReport } from "./diagnostics.ts";
 import { nearestWord, translate } from "./dictionary/index.ts";
 import { describeKeysWith } from "./dictionary/milvus-keys.ts";
 import { blockKindOf, innerEntries, type Surroundings } from "./dictionary/question.ts";
-import type { Advice } from "./dictionary/term.ts";
 import { matchForms } from "./forms.ts";
 import { otherNames, otherTargets, webUiHint, webUiName } from "./hints.ts";
 
@@ -61,7 +61,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
     params: { owner: scope.owner ?? "", name: text },
     fixes,
     help,
-    advisedStatement: translated?.advisedStatement,
+    advises: translated?.advises,
   });
 }
 

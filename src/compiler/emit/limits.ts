@@ -24,15 +24,15 @@ export function reachOn(target: Target, cluster: Resolved): ReachTable {
 
 /** Returns a limit of Compose for a program without a `target` block, which may be meant for Kubernetes alone. */
 export function asAssumedLimit(limit: Diagnostic): Diagnostic {
-  const { severity, message, help = "" } = limit;
+  const { severity, message, help = "", advises, namesTarget } = limit;
   return {
     ...limit,
     ...(severity === "error" && {
       severity: "warning",
       why: "`milvusc build --target compose` will fail for this cluster.",
     }),
-    message: message.includes("Compose") ? message : `on Compose, ${message}`,
-    help: help.includes("target k8s")
+    message: namesTarget ? message : `on Compose, ${message}`,
+    help: advises?.includes("target k8s { }")
       ? help
       : `${help} If the cluster is only for Kubernetes, add \`target k8s { }\`.`.trimStart(),
   };

@@ -1,4 +1,6 @@
 /** Helpers for reporting unsupported settings. Each target has one diagnostic code, with a message per limitation. */
+
+import { type Advice, asAdvice } from "../../base/diagnostics/advice.ts";
 import {
   type CodeTable,
   createReport,
@@ -21,8 +23,8 @@ type ReportLimit<M> = <V extends keyof M & string>(
   /** Where to report, as IR paths. The first is the primary location. */
   at: IrPath | readonly IrPath[],
   ...details: keyof Params<M[V]> extends never
-    ? [params?: Params<M[V]>, help?: string, fixes?: readonly Fix[]]
-    : [params: Params<M[V]>, help?: string, fixes?: readonly Fix[]]
+    ? [params?: Params<M[V]>, help?: string | Advice, fixes?: readonly Fix[]]
+    : [params: Params<M[V]>, help?: string | Advice, fixes?: readonly Fix[]]
 ) => void;
 
 export interface Limits<T extends CodeTable> {
@@ -55,7 +57,15 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
       if (at === undefined || reported.has(key)) return;
       reported.add(key);
       const see = others.map((span) => ({ span, message: "and here" }));
-      report(code, variant, { at, see, severity, params, help, fixes, asksNothing });
+      report(code, variant, {
+        at,
+        see,
+        severity,
+        params,
+        ...(help !== undefined && asAdvice(help)),
+        fixes,
+        asksNothing,
+      });
     };
   return {
     unsupported: withSeverity("error"),

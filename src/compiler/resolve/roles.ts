@@ -1,5 +1,6 @@
 /** Selects the Milvus roles of a cluster and their replicas. */
 
+import { advising, toWrite } from "../../base/diagnostics/advice.ts";
 import { argumentOf, type Body, type Bound, kindOf, numberOf } from "../bind/bound.ts";
 import { inherit } from "../bind/inherit.ts";
 import type { Sized } from "../catalog/catalog.ts";
@@ -94,10 +95,10 @@ function reportMisplacedCopies({ mode, report }: DeployContext, { name, settings
   report("unknown-statement", "setting", {
     at: copies.nameSpan,
     params: { owner: name, name: "copies" },
-    help:
-      mode === "standalone"
-        ? "Remove this setting. Multiple in-memory replicas need a `distributed` cluster."
-        : `To run more processes, use \`${name} x2\`. To load each collection twice, use \`querynode { copies 2 }\`.`,
+    ...(mode === "standalone"
+      ? { help: "Remove this setting. Multiple in-memory replicas need a `distributed` cluster." }
+      : advising`To run more processes, use ${toWrite(`${name} x2`)}. To load each collection twice, use
+          ${toWrite("querynode { copies 2 }")}.`),
   });
 }
 

@@ -1,5 +1,6 @@
 /** Types and helpers for defining rules. A rule bundles a check of the IR with its messages, docs and examples. */
 
+import type { Advice } from "../../base/diagnostics/advice.ts";
 import {
   type CodeDefinition,
   diagnosticOf,
@@ -23,8 +24,13 @@ export type Environment = Deployment["environment"];
 
 type Messages = CodeDefinition["messages"];
 
+/** Returns the parameter `inUse`, which ends a message. It is left out for YAML that doesn't tell its Milvus version. */
+export function versionInUse(version: string): { readonly inUse: string } {
+  return { inUse: `, but this cluster runs ${version}` };
+}
+
 /** What all kinds of rules have. */
-export interface Description<M extends Messages = Messages> {
+export interface Description<M extends Messages = Messages> extends Advice {
   /** Names the defect, in kebab-case; the file has the same name. */
   readonly code: string;
   /** One severity, or one per environment. `off` disables the rule in that environment. */
@@ -33,7 +39,6 @@ export interface Description<M extends Messages = Messages> {
   readonly why: string;
   /** Follows `why` in `milvusc explain` and the reference, but isn't printed with each finding. */
   readonly background?: string;
-  readonly help: string;
   /** Set it if `diff` ranks the advised edit as data at risk. It is added to every help. */
   readonly dataWarning?: string;
   /** The evidence for the rule: a file in a repository, a web page or an issue. */

@@ -1,6 +1,8 @@
 /** What a plain `check` learns from the fixers: the fixes to offer, and a caution for each help. It runs no trial. */
+
 import type { Diagnostic, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
+import { backupFirst } from "../../compiler/catalog/stores/withdrawn-images.ts";
 import { folderOf } from "../../compiler/read/find/units.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
 import { isAboutOpenPort } from "../check/minor.ts";
@@ -47,8 +49,9 @@ export function previewFixes(deployments: readonly CheckedDeployment[]): FixPrev
   };
 }
 
-function cautionOf(warning: string, { help = "" }: Diagnostic): string {
-  return /make a backup/i.test(help) ? warning.replace("Make a backup first", "Caution") : warning;
+/** The help for a withdrawn image already advises a backup. */
+function cautionOf(warning: string, { code }: Diagnostic): string {
+  return code === "unavailable-image" ? warning.replace(backupFirst, "Caution") : warning;
 }
 
 /** Whether files lie over each other, so that a fix of one may not fit what the others make of it. */

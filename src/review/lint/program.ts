@@ -109,13 +109,13 @@ function checkVersions(context: LintContext): RuleResult {
 function withoutGuess(finding: Diagnostic, likely: string | undefined): Diagnostic {
   const guess = likely ?? stableVersion;
   const line = lineName(guess);
-  const message = finding.message.replaceAll(guess, line);
-  return {
-    ...finding,
-    message: likely
-      ? message
-      : message.replace(/, but this cluster runs .*/, "").replace(`Milvus ${line}`, "Milvus"),
-  };
+  if (likely) return { ...finding, message: finding.message.replaceAll(guess, line) };
+
+  const message = finding.message
+    .replace(String(finding.params?.inUse ?? ""), "")
+    .replaceAll(guess, line)
+    .replace(`Milvus ${line}`, "Milvus");
+  return { ...finding, message };
 }
 
 function checkAs(context: LintContext, version: string): RuleResult {

@@ -1,5 +1,6 @@
 /** Reports each statement that is not true of the merged values, at the own value or the `omit` that defeats it. */
 
+import { type Advice, advising, toWrite } from "../../base/diagnostics/advice.ts";
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
@@ -36,7 +37,7 @@ export function checkStatements(output: ReadBack, stated: View): readonly Diagno
       see: isWritten ? [{ span: statement, message: "the cluster file sets it here" }] : [],
       params: { subject, stated: difference.stated, deployed: difference.deployed },
       severity: isVital ? "error" : "warning",
-      help: helpFor(difference, omit ? "omit" : cause && "own"),
+      ...helpFor(difference, omit ? "omit" : cause && "own"),
     });
   }
 
@@ -45,17 +46,15 @@ export function checkStatements(output: ReadBack, stated: View): readonly Diagno
   return [...uniqueBy(distinct, ({ message }) => message), ...uncheckedNote(output)];
 }
 
-function helpFor({ adaptation }: Difference, cause: "omit" | "own" | undefined): string {
+function helpFor({ adaptation }: Difference, cause: "omit" | "own" | undefined): Advice {
   const adapt = adaptation
-    ? `use \`${adaptation}\``
+    ? advising`use ${toWrite(adaptation)}`
     : "change the cluster file to match what is deployed";
   if (cause === "omit")
-    return `Remove this \`omit\`. Or, to keep a running cluster as it is, ${adapt}.`;
+    return advising`Remove this \`omit\`. Or, to keep a running cluster as it is, ${adapt}.`;
   const value = cause ? "this value" : "the override that causes this";
-  return (
-    `To keep a running cluster as it is, ${adapt}. To make the cluster ` +
-    `file's setting take effect, remove ${value}.`
-  );
+  return advising`To keep a running cluster as it is, ${adapt}. To make the cluster file's setting take effect, remove
+    ${value}.`;
 }
 
 /** The vital ones come first. */

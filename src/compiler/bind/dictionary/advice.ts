@@ -1,10 +1,12 @@
 /** Puts the statements and notes of an answer into one help. */
+
+import type { Advice } from "../../../base/diagnostics/advice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { clusterAt, locate } from "../../syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
 import type { Question } from "./question.ts";
-import type { Advice, StatementPath } from "./term.ts";
+import type { StatementPath } from "./term.ts";
 
 export interface Answer {
   readonly paths: readonly StatementPath[];
@@ -46,12 +48,12 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   const statement = merged(paths.map((path) => path.slice(shared)));
   const rest = [`\`${statement}\`.`, ...notes].join(" ");
   if (shared === question.around.length)
-    return { help: `Use ${rest}`, advisedStatement: statement, inPlace: statement };
+    return { help: `Use ${rest}`, advises: [statement], inPlace: statement };
   const block =
     shared === 0
       ? "At the top level of the cluster"
       : `Directly inside \`${paths[0]?.[shared - 1]}\``;
-  return { help: `${block}, use ${rest}`, advisedStatement: statement };
+  return { help: `${block}, use ${rest}`, advises: [statement] };
 }
 
 /** An answer that turns authorization on needs `root` to compile, unless something else settles the password. */

@@ -1,5 +1,6 @@
 /** Our own statements with arguments in the style of Kubernetes, such as `service LoadBalancer`. */
 import { type Entry, own } from "../../../../grammar/entry.ts";
+import type { Advice } from "../../../base/diagnostics/advice.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { types } from "../evaluate.ts";
 import { matchForms } from "../forms.ts";
@@ -21,7 +22,7 @@ import {
   valuesOf,
   valueText,
 } from "./question.ts";
-import { type Advice, asValue } from "./term.ts";
+import { asValue } from "./term.ts";
 
 /** Each returns undefined for arguments that it does not recognize. */
 const corrections: Readonly<Record<string, (question: Question) => string | undefined>> = {
@@ -92,5 +93,5 @@ export function adviseOnArguments(written: ast.Entry): Advice | undefined {
 
 function advise(statement: string, notes: readonly string[] = []): Advice {
   const help = `Use \`${statement}\`.`;
-  return { help: [help, ...notes].join(" "), advisedStatement: statement };
+  return { help: [help, ...notes].join(" "), advises: [statement] };
 }

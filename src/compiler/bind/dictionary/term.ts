@@ -12,12 +12,6 @@ import {
   valuesOf,
 } from "./question.ts";
 
-export interface Advice {
-  readonly help: string;
-  /** The statement that `help` advises, unless it only explains. */
-  readonly advisedStatement?: string | undefined;
-}
-
 export interface Term {
   /** Words of other tools, in any one spelling. The manual lists those before a `|`. */
   readonly words: string;

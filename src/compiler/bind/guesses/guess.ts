@@ -90,12 +90,12 @@ function readValues(attempt: Attempt, span: Span): Guess | undefined {
     (isCompound ? answerValues({ ...question, word }, [...parts, ...values]) : undefined);
   if (error === undefined || answer === undefined) return undefined;
 
-  const { help, advisedStatement } = adviceFor(withBlockKept(answer, attempt), {
+  const { help, advises } = adviceFor(withBlockKept(answer, attempt), {
     ...question,
     written,
   });
   return {
-    error: { ...error, help, advisedStatement, fixes: [], covers: { span, isAnswered: true } },
+    error: { ...error, help, advises, fixes: [], covers: { span, isAnswered: true } },
     keywords: listKeywords(answer),
   };
 }
@@ -152,16 +152,16 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
     // The dictionary knows the structure of Kubernetes' blocks.
     if (!isRow && innerEntries(written).length === 0) return false;
     const advice = translate({ ...scope.surroundings, word, written });
-    return advice !== undefined && !advice.advisedStatement?.includes("…");
+    return advice !== undefined && !advice.advises?.some((statement) => statement.includes("…"));
   }
 
   if (hasSkippedWords(written) || values.some(({ members }) => members && /\D/.test(members.text)))
     return false;
   if (written.items.length === 0) return true;
   // A wrong value of a right statement, such as `memory 4096`. A word or a sign in it shows a guess.
-  const isTypo = ({ code, fixes, help, advisedStatement, primary }: Diagnostic) =>
+  const isTypo = ({ code, fixes, help, advises, primary }: Diagnostic) =>
     (code === "unknown-statement" && (help !== undefined || !/^(?:expose|milvus)$/.test(word))) ||
-    advisedStatement !== undefined ||
+    advises !== undefined ||
     (code === "invalid-value" &&
       (fixes.length > 0 || !mayBeGuess(word, textOfSpan(primary), scope))) ||
     (code === "invalid-arguments" &&

@@ -22,8 +22,8 @@ export function withLastHelp(
   const answer = isForeignWord ? answerTo(question) : undefined;
   if (answer !== undefined) {
     const whole = withBlockKept(answer, { written, scope });
-    const { help, advisedStatement } = adviceFor(whole, { ...question, written });
-    return { ...error, help, advisedStatement };
+    const { help, advises } = adviceFor(whole, { ...question, written });
+    return { ...error, help, advises };
   }
 
   const blocks = surroundings.around.flatMap(({ name, values: [first] }) =>

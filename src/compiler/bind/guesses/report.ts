@@ -24,14 +24,14 @@ export function describeGuess(
   reading: Reading,
   answer: Answer,
 ): Diagnostic {
-  const { help, advisedStatement, inPlace } = advise(attempt, answer);
+  const { help, advises, inPlace } = advise(attempt, answer);
   const isKnown = lookUp(attempt.scope, attempt.written.name.text) !== undefined;
   const canReplace = isKnown && inPlace !== undefined && keepsAllValues(inPlace, span);
 
   return {
     ...chooseError(attempt, span, reading),
     help,
-    advisedStatement,
+    advises,
     fixes: canReplace ? [unsafeFix("replace the statement", { span, text: inPlace })] : [],
     covers: { span, isAnswered: true },
   };

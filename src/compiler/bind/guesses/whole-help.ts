@@ -1,4 +1,6 @@
 /** Makes a suggested statement safe to paste: it keeps or names all that the user wrote, and fits the target. */
+
+import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
@@ -34,26 +36,37 @@ export function withBlockKept(answer: Answer, { written, scope }: Statement): An
 
 /** Returns the error with a help that the cluster's target accepts, and that names what its statement leaves out. */
 export function withWholeHelp(error: Diagnostic, { written, scope }: Statement): Diagnostic {
-  if (error.help === undefined || error.advisedStatement === undefined) return error;
+  const [statement] = error.advises ?? [];
+  if (error.help === undefined || statement === undefined) return error;
 
-  const help = forTargets(error.help, written, scope.surroundings.targets);
-  const fixes = help.startsWith(error.help) ? error.fixes : [];
+  const { targets } = scope.surroundings;
+  const fitted = forTargets({ ...error, help: error.help }, statement, written, targets);
 
-  const dropped = listDropped(written, help);
-  if (dropped.length === 0) return { ...error, help, fixes };
+  const dropped = listDropped(written, fitted.help);
+  if (dropped.length === 0) return fitted;
 
-  const rest = help.replace(` ${partialAnswerNote}`, "");
-  return { ...error, fixes, help: `${rest} ${describeOmitted(dropped)}` };
+  const rest = fitted.help.replace(` ${partialAnswerNote}`, "");
+  return { ...fitted, help: `${rest} ${describeOmitted(dropped)}` };
 }
 
 /** Only Compose reads `env NAME`. A cluster without `targets` may inherit them. */
-function forTargets(help: string, written: ast.Entry, targets: readonly string[]): string {
-  const [, before, statement] = /^(.*?`)([^`]*\benv \w[^`]*)`/.exec(help) ?? [];
-  if (statement === undefined || targets.join() === "compose") return help;
-  if (targets.length === 0)
-    return help.includes("Kubernetes")
-      ? help
-      : `${help} Environment variables can only be read on Compose.`;
+function forTargets(
+  error: Diagnostic & Advice,
+  statement: string,
+  written: ast.Entry,
+  targets: readonly string[],
+): Diagnostic & Advice {
+  const { help } = error;
+  if (!/\benv \w/.test(statement) || targets.join() === "compose") return error;
+
+  const start = help.indexOf(`\`${statement}\``);
+  if (targets.length === 0) {
+    const notes = help.slice(start + statement.length + 2);
+    const showsSecretForm = listCode(notes).some((code) => /\bsecret [A-Z]/.test(code));
+    return showsSecretForm
+      ? error
+      : { ...error, help: `${help} Environment variables can only be read on Compose.` };
+  }
 
   const replaced = statement
     .replace(/credentials \{ (?:(?:access|secret)-key env \w+;? )+\}/, "credentials secret NAME")
@@ -65,7 +78,17 @@ function forTargets(help: string, written: ast.Entry, targets: readonly string[]
   const variables = [...statement.matchAll(/\benv (\w+)/g)]
     .map(([, name]) => name as string)
     .filter((name) => textOfSpan(written.span).includes(name));
-  return `${before}${replaced}\`. Only Compose can read ${listed(variables) || "values"} from the environment.`;
+  return {
+    ...error,
+    ...advising`${help.slice(0, start)}${toWrite(replaced)}. Only Compose can read ${listed(variables) || "values"}
+      from the environment.`,
+    fixes: [],
+  };
+}
+
+/** Returns what a help has between backticks. That is code, which stays the same if the help is reworded. */
+function listCode(help: string): readonly string[] {
+  return help.match(/`[^`]*`/g) ?? [];
 }
 
 /** Returns addresses, numbers, namespaces and the names of settings. Any other value may be a password. */
@@ -95,9 +118,11 @@ function listDropped(written: ast.Entry, help: string): readonly string[] {
 
 /** Whether the help has the setting, and leaves its value to the user, as in `vectors COUNT`. */
 function hasPlaceholder(help: string, { name }: ast.Entry): boolean {
-  return [...help.matchAll(/[{;] ([a-z-]+) [A-Z]{4,}/g)].some(
-    ([, setting]) => setting === name.text,
-  );
+  return [
+    ...listCode(help)
+      .join()
+      .matchAll(/[{;] ([a-z-]+) [A-Z]{4,}/g),
+  ].some(([, setting]) => setting === name.text);
 }
 
 function hasPairs({ name }: ast.Entry): boolean {
@@ -119,6 +144,6 @@ function isKeptIn(advice: string, entry: ast.Entry, isPair = entry.name.quoted):
 /** Our spelling may differ, as in `8Gi` for `8GB`, and a switch may need no word. */
 function hasValue(advice: string, { text }: ast.Text): boolean {
   const value = text.replace(/(?<=\d) ?[a-z]{1,3}$/i, "").replace(/^localhost$/, "127.0.0.1");
-  const statements = plainWord(advice.match(/`[^`]*`/g)?.join() ?? "");
+  const statements = plainWord(listCode(advice).join());
   return /^(?:true|on|enabled)$/.test(value) || statements.includes(plainWord(value));
 }

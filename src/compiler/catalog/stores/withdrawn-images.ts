@@ -96,6 +96,8 @@ export function hasOldFormat(minioRelease: string): boolean {
   return !isReleaseAtLeast(minioRelease, minioWithoutFiles);
 }
 
+export const backupFirst = "Make a backup first";
+
 /** Returns what another release risks for the data. `possibleTags` are those that an image without a release may be. */
 export function describeDataRisk(
   image: string,
@@ -104,7 +106,7 @@ export function describeDataRisk(
 ): string {
   const old = hasRelease(image) ? releaseOf(image) : "your current release";
   const writer = successor === siloImage ? "Silo, a fork of MinIO," : "the newer release";
-  const backup = `Make a backup first: ${old} may not be able to read what ${writer} writes.`;
+  const backup = `${backupFirst}: ${old} may not be able to read what ${writer} writes.`;
 
   const mayHaveOldFormat =
     originOf(image) === "minio" && !hasRelease(image) && (possibleTags?.some(hasOldFormat) ?? true);

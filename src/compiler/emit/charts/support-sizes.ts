@@ -1,4 +1,6 @@
 /** Reports sizes and times that an installer gives the cluster otherwise than they are written. */
+
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import type { IrPath, Origins, Resolved } from "../../model/origins.ts";
@@ -51,7 +53,8 @@ function checkDisk(
   const resize = "To resize the PVCs of a running cluster, see `milvusc explain disks`.";
   if (overriding === undefined) {
     const statement = `claims { ${claim} ${formatBytes(written)} }`;
-    const help = `For a new cluster, add \`${statement}\` to the \`target ${layout.target}\` block. ${resize}`;
+    const help = advising`For a new cluster, add ${toWrite(statement)} to the \`target ${layout.target}\` block.
+      ${resize}`;
     limits.ignored("splitDisk", at, params, help);
   } else {
     const help = `Set the size in \`claims\` instead. ${resize}`;

@@ -1,6 +1,7 @@
 /** Reports what is written and does not reach the subcharts, or the objects of an installer. */
 
 import { podSettings } from "../../../../grammar/pod-fields.ts";
+import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { findStartScriptObstacle } from "../../catalog/charts/start-script.ts";
 import { storeParts } from "../../model/data-check.ts";
@@ -240,8 +241,8 @@ export function helpForUndeployedStore({
   product,
   login,
   endpoints: [api],
-}: Component): string | undefined {
+}: Component): Advice | undefined {
   if (login === undefined || api === undefined) return undefined;
   const line = `external s3 "HOST:${api.port}" { bucket BUCKET; credentials secret s3 }`;
-  return `Build with \`--target k8s\`. Or run ${product} yourself, and use \`${line}\`.`;
+  return advising`Build with \`--target k8s\`. Or run ${product} yourself, and use ${toWrite(line)}.`;
 }

@@ -1,5 +1,6 @@
 /** Checks the ways into a cluster and out of it: routes, `egress` and `identity`. */
 
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { hasPort, isOwn, type Reach, type ReachTable } from "../../model/reach.ts";
 import { cloudClasses } from "../reach/entrances.ts";
 import type { SharedLimits } from "./codes.ts";
@@ -18,7 +19,7 @@ export function checkAccess(layout: Layout, table: ReachTable, limits: SharedLim
   checkIdentity(layout, limits);
 }
 
-const useBalancer = "Use `service load-balancer`, which passes TLS through.";
+const useBalancer = advising`Use ${toWrite("service load-balancer")}, which passes TLS through.`;
 
 /** Whether the row is of a port that is exposed beyond the namespace. */
 export function isForClients({ origin, from }: Reach): boolean {
@@ -36,9 +37,8 @@ function checkService({ options }: Layout, table: ReachTable, { dropped }: Share
   );
   if (!isBlocked || isExposed) return;
 
-  const help =
-    "Add `expose client 19530`, or remove `service`. If your cluster doesn't enforce network policies, the " +
-    "Service is open anyway.";
+  const help = advising`Add ${toWrite("expose client 19530")}, or remove \`service\`. If your cluster doesn't
+    enforce network policies, the Service is open anyway.`;
   dropped("unpublished", options.pathOf("service"), { type: options.serviceType }, help);
 }
 
@@ -52,14 +52,14 @@ function checkIngress(layout: Layout, { unsupported, dropped, ignored }: SharedL
     dropped("sameHost", at, {}, "Give `rest` a different host name.");
   // GKE speaks HTTP/2 to a Service only over TLS (cloud.google.com/kubernetes-engine docs).
   if (gkeClasses.includes(className) && deployment.tls === "off") {
-    const help =
-      "Use `service load-balancer`, or add `tls server` to turn on TLS in Milvus itself.";
+    const help = advising`Use ${toWrite("service load-balancer")}, or add ${toWrite("tls server")} to turn on TLS in
+      Milvus itself.`;
     unsupported("class", at, { class: className }, help);
   }
   if (isPassedThrough(layout)) {
     const written = metadataOf(client.component, options, "ingress", "annotations") ?? [];
-    const help =
-      "Start ingress-nginx with `--enable-ssl-passthrough`, or use `service load-balancer`.";
+    const help = advising`Start ingress-nginx with \`--enable-ssl-passthrough\`, or use
+      ${toWrite("service load-balancer")}.`;
     if (cloudClasses.includes(className))
       unsupported("mutual", at, { what: "Ingress" }, useBalancer);
     else if (![...written].flat().some((text) => text.includes("passthrough")))
@@ -78,7 +78,7 @@ function checkGateway(
   const hasAuthority = options.gateway.authority !== undefined;
   if (tls === "mutual") unsupported("mutual", at, { what: "Gateway" }, useBalancer);
   if (tls === "off" && hasAuthority)
-    dropped("authority", at, {}, "Remove `ca`, or add `tls server`.");
+    dropped("authority", at, {}, advising`Remove \`ca\`, or add ${toWrite("tls server")}.`);
   if (tls === "server" && !hasAuthority) {
     const help =
       "Tell the Gateway which CA signed Milvus's certificate: in the `gateway` block, put `ca configmap NAME`, " +
@@ -125,7 +125,7 @@ function checkIdentity({ deployment, options }: Layout, { dropped }: SharedLimit
   if (!pattern.test(name))
     dropped("identity", at, { cloud, name }, `It should look like "${example}".`);
   if (identityUsers(identity, deployment).length === 0) {
-    const help = "Use that cloud's object store without `credentials`, or set `identity off`.";
+    const help = advising`Use that cloud's object store without \`credentials\`, or set ${toWrite("identity off")}.`;
     dropped("unusedIdentity", at, { cloud }, help);
   }
 }

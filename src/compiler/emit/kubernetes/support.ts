@@ -1,5 +1,6 @@
 /** Reports settings that Kubernetes does not support. Shared by the k8s, Helm and operator targets. */
 
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import {
@@ -256,10 +257,15 @@ function checkBackupFolder(deployment: Deployment, { unsupported }: SharedLimits
 function checkInternal({ options }: Layout, table: ReachTable, limits: SharedLimits): void {
   const remedy = options.hasPolicies
     ? "Add the components that make such connections to a network that isn't internal"
-    : "Set `network-policies on`";
+    : advising`Set ${toWrite("network-policies on")}`;
   for (const { name: network, openedBecause: reason } of table.networks) {
     const at = ["networks", network] as const;
     if (reason !== undefined && limits.isWritten(at))
-      limits.dropped("notInternal", at, { network, reason }, `${remedy}, or remove \`internal\`.`);
+      limits.dropped(
+        "notInternal",
+        at,
+        { network, reason },
+        advising`${remedy}, or remove \`internal\`.`,
+      );
   }
 }

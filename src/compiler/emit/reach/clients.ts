@@ -1,5 +1,6 @@
 /** Checks that each `clients` admits somebody, and that together they lock out nothing that the program exposes. */
 
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { portWords } from "../../catalog/listeners.ts";
@@ -47,7 +48,12 @@ function checkSources(group: ClientGroup, { unsupported, dropped }: SharedLimits
   const { at, isEverybody, labels, ranges } = group;
   // Kubernetes reads an empty list of sources as "everybody".
   if (isEmpty(group))
-    unsupported("nobody", at, {}, "Use `clients namespace NAME` or `clients all`.");
+    unsupported(
+      "nobody",
+      at,
+      {},
+      advising`Use ${toWrite("clients namespace NAME")} or \`clients all\`.`,
+    );
   if (isEverybody && (labels || ranges.length > 0))
     dropped("everybody", at, { setting: labels ? "pod-label" : "address" }, "Remove `all`.");
 }
@@ -87,14 +93,14 @@ function checkPorts(group: ClientGroup, { input, layout, table, limits }: Contex
   );
   if (ports !== undefined || isEverybody || hasEffect) return;
   if (!exposed.includes("client")) {
-    const help =
-      "Add `expose client 19530`. Note that on Compose, this opens the port to other hosts.";
+    const help = advising`Add ${toWrite("expose client 19530")}. Note that on Compose, this opens the port to other
+      hosts.`;
     limits.dropped("closed", at, {}, help);
     return;
   }
 
-  const help =
-    "Add `to client` to the `clients` block. On Compose, the port will stay on the loopback address.";
+  const help = advising`Add ${toWrite("to client")} to the \`clients\` block. On Compose, the port will stay on the
+    loopback address.`;
   const edits = addToBlock(input.origins.placeOf(at), "to client");
   const warning =
     `On Kubernetes, the client port will then accept connections from ${listed(sources)} instead of from the ` +

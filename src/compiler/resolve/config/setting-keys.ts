@@ -1,5 +1,6 @@
 /** The keys of milvus.yaml that `copies` and `management` stand for, in the cluster's release of Milvus. */
 
+import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { type Bound, enabled, entriesOf, hasWord, numberOf } from "../../bind/bound.ts";
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
@@ -89,7 +90,7 @@ function keysOfManagement(context: DeployContext, inConfig: readonly WrittenKey[
     if (setting && isClosed && isWithin(setting.words, cluster.nameSpan))
       report("unused-setting", "management", {
         at: setting.words,
-        help: "Remove `management`, or use `authorization on` with `root` in its block.",
+        ...advising`Remove \`management\`, or use ${toWrite("authorization on")} with \`root\` in its block.`,
       });
     return [];
   }
@@ -131,7 +132,7 @@ function reportOpenPort(
       context,
       setting,
       next.since,
-      "set `management open`, and keep port 9091 private",
+      advising`set ${toWrite("management open")}, and keep port 9091 private`,
     );
   // Otherwise, an upgrade to such a release would reopen the port without a word.
   else if (isAtLeast(version, firstManagementSwitch))
@@ -178,12 +179,12 @@ function reportRelease(
   { milvusVersion: version, report }: DeployContext,
   { name, words }: Bound,
   since: string,
-  otherwise: string,
+  otherwise: string | Advice,
 ): void {
   report("unavailable-setting", "later", {
     at: words,
     params: { name, since, version },
-    help: `Use Milvus ${since} or later. Or ${otherwise}.`,
+    ...advising`Use Milvus ${since} or later. Or ${otherwise}.`,
   });
 }
 

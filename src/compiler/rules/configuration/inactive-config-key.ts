@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { edit, prefixed, write } from "../fixes.ts";
 import { readSettings, valueOfKey } from "../queries.ts";
@@ -68,7 +69,7 @@ export const inactiveConfigKey = defineRule({
         report("statement", {
           at,
           params: { key },
-          help: "Add `authorization on { root secret NAME }`, or remove the key.",
+          ...advising`Add ${toWrite("authorization on { root secret NAME }")}, or remove the key.`,
         });
       else
         report("off", {

@@ -1,7 +1,7 @@
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { isAtLeast, isNewerSeries, lineName } from "../../catalog/version.ts";
 import { atKey, onVersion, rebuildAdvice } from "../fixes.ts";
-import { defineRule, message } from "../rule.ts";
+import { defineRule, message, versionInUse } from "../rule.ts";
 import { userYaml, values } from "../yaml-examples.ts";
 
 const help = "Use a Milvus version that supports the key, or remove the key.";
@@ -14,7 +14,7 @@ export const unavailableConfigKey = defineRule({
   help,
   source: "milvus-io/milvus configs/milvus.yaml and pkg/util/paramtable of each release",
   messages: {
-    later: message`"${"key"}" needs Milvus ${"since"} or later, but this cluster runs ${"version"}`,
+    later: message`"${"key"}" needs Milvus ${"since"} or later${"inUse"}`,
     gone: message`Milvus ${"version"} ignores "${"key"}", which was removed after ${"until"}`,
     unread: message`Milvus ${"line"} ignores "${"key"}", even though it appears in milvus.yaml`,
   },
@@ -34,7 +34,7 @@ export const unavailableConfigKey = defineRule({
       if (since !== undefined && !isAtLeast(version, since)) {
         report("later", {
           at,
-          params: { key, since, version },
+          params: { key, since, ...versionInUse(version) },
           see: [{ at: ["milvusVersion"], message: `the cluster's version is ${version}` }],
           help: help + rebuildAdvice(deployment),
           fixes: onVersion(deployment, written, since),

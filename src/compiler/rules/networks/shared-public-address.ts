@@ -1,3 +1,4 @@
+import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Span } from "../../../base/text/source.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { placeOfKey } from "../../model/own-values.ts";
@@ -48,7 +49,7 @@ export const sharedPublicAddress = defineWorkspaceRule({
         in: cluster,
         params: { names: bothNames(cluster, rival.cluster), what, value },
         see: [{ at: rival.at, message: isShared ? "both clusters use this" : "also used here" }],
-        help: `In the \`target ${target}\` block of cluster "${cluster.deployment.name}", use ${remedy}.`,
+        ...advising`In the \`target ${target}\` block of cluster "${cluster.deployment.name}", use ${remedy}.`,
       });
     }
   },
@@ -65,7 +66,7 @@ interface Claim extends Claimant {
   readonly value: string;
   readonly at: Span;
   /** The settings that give a cluster another one. */
-  readonly remedy: string;
+  readonly remedy: Advice;
 }
 
 function nodePorts(cluster: Resolved): readonly Claim[] {
@@ -74,7 +75,7 @@ function nodePorts(cluster: Resolved): readonly Claim[] {
     const port = settings.findLast(({ name }) => name === "service")?.arguments.port;
     if (port === undefined) return [];
     const at = origins.placeOf(["targets", target, "service"]);
-    const remedy = "`service node-port PORT` with a different port, or `service cluster-ip`";
+    const remedy = advising`${toWrite("service node-port PORT")} with a different port, or \`service cluster-ip\``;
     return { cluster, target, what: "node port", value: String(port), at, remedy };
   });
 }
@@ -105,11 +106,11 @@ function ownClaims(cluster: Resolved): readonly Claim[] {
   );
 }
 
-function remedyFor(path: KeyPath, target: string): string {
-  const set = `\`set "${keyText(path)}" VALUE\``;
+function remedyFor(path: KeyPath, target: string): Advice {
+  const set = toWrite(`set "${keyText(path)}" VALUE`);
   const ingress = path.slice(0, path.indexOf("ingress") + 1);
   const canTurnOff = ingress.length > 0 && target === "helm";
-  return canTurnOff ? `${set}, or \`set ${keyText(ingress)}.enabled false\`` : set;
+  return canTurnOff ? advising`${set}, or \`set ${keyText(ingress)}.enabled false\`` : set;
 }
 
 function isInUse(values: unknown, path: KeyPath, target: string): boolean {

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { clientProtectionOf } from "../../catalog/listeners.ts";
@@ -22,7 +23,7 @@ import { accessRole, isOpen } from "../queries.ts";
 import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
 import { isJoinedStore, type Join, joinBehind } from "./joins.ts";
 
-type Advice = Pick<RulePlace, "help" | "fixes">;
+type Advice = Pick<RulePlace, "help" | "advises" | "fixes">;
 
 /** A cluster on one target. */
 interface Subject extends Pick<DeploymentContext<never>, "deployment" | "written"> {
@@ -155,7 +156,7 @@ function advise(row: Reach, exposures: readonly Exposure[], subject: Subject): A
     kind === "chart" ? ", and remove `networkPolicy` from the data store's Helm values" : "";
   if (!hasNetworkPolicies(deployment, table.target))
     return {
-      help: `Set \`network-policies on\` in the \`target\` block${ofChart}. ${ownPolicies}`,
+      ...advising`Set ${toWrite("network-policies on")} in the \`target\` block${ofChart}. ${ownPolicies}`,
       fixes: at?.at(-1) === "network-policies" ? [write("network-policies on")] : [],
     };
   if (kind !== "chart")
@@ -198,9 +199,8 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
   const edits = (words: Span) =>
     ports ? replaced(ports, "ports client") : addToBlock(words, "ports client");
   return {
-    help:
-      `Add \`ports client\` inside the braces of \`${head ? textOfSpan(head) : "join"}\`. milvusc will then ` +
-      "connect that network to Milvus through a load balancer, which forwards only the client port.",
+    ...advising`Add ${toWrite("ports client")} inside the braces of \`${head ? textOfSpan(head) : "join"}\`. milvusc
+      will then connect that network to Milvus through a load balancer, which forwards only the client port.`,
     fixes: [edit("add `ports client`", edits)],
   };
 }

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Span } from "../../../base/text/source.ts";
 import type { View } from "../../read/view.ts";
 import { edit, withSetting } from "../fixes.ts";
@@ -12,7 +13,7 @@ export const shortStartPeriod = defineRule({
   severity: "warning",
   summary: "Milvus can be marked unhealthy before it has had 90 seconds to start",
   why: "Compose won't start containers that depend on an unhealthy container.",
-  help: "Set `start 90s` in `healthcheck`.",
+  ...advising`Set ${toWrite("start 90s")} in \`healthcheck\`.`,
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml (start_period: 90s)",
   messages: {
     early: message`"${"component"}" will be marked unhealthy after ${"time"}s, but may need 90s to start`,

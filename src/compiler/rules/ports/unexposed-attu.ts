@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { closesWebUi } from "../../catalog/keys/management.ts";
 import { compareVersions } from "../../catalog/version.ts";
 import type { Resolved } from "../../model/origins.ts";
@@ -15,7 +16,7 @@ export const unexposedAttu = defineRule({
   severity: "warning",
   summary: "Attu has no published port, and isn't on another project's network",
   why: "Attu's port isn't published by default.",
-  help: "Add `expose attu 127.0.0.1:PORT`.",
+  ...advising`Add ${toWrite("expose attu 127.0.0.1:PORT")}.`,
   source: "docs.docker.com/engine/network/port-publishing; `milvusc explain attu`",
   messages: {
     closed: message`${"component"} has no published port, so you can't open it in a browser`,

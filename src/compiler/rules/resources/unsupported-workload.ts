@@ -5,10 +5,10 @@ import { workloadPath } from "../../model/origins.ts";
 import { workloadsOf } from "../../model/queries.ts";
 import type { Workload } from "../../model/schema.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
-import { type DeploymentContext, defineRule, message } from "../rule.ts";
+import { type DeploymentContext, defineRule, message, versionInUse } from "../rule.ts";
 
 const messages = {
-  release: message`${"what"} needs Milvus ${"since"} or later, but this cluster runs ${"version"}`,
+  release: message`${"what"} needs Milvus ${"since"} or later${"inUse"}`,
   pair: message`Milvus doesn't support the ${"index"} index for ${"type"} vectors`,
   multiple: message`${"what"} needs the number of dimensions to be a multiple of ${"factor"}, but it is
     ${"dimensions"}`,
@@ -61,7 +61,7 @@ function checkRelease({ deployment, report }: Context, workload: Workload): void
     if (since && !isAtLeast(version, since))
       report("release", {
         at: workloadPath(workload, setting),
-        params: { what, since, version },
+        params: { what, since, ...versionInUse(version) },
         help: `Change \`${setting}\`, or upgrade Milvus (see \`milvusc explain upgrades\`).`,
       });
 }

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import {
   deploymentLoadOf,
@@ -184,10 +185,9 @@ function checkDisk(context: Context, needs: Needs): void {
       ? "Milvus downloads the index to this disk, and can't load a collection that doesn't fit."
       : "Milvus keeps memory-mapped files, such as raw vectors, on this disk. Loads and searches " +
         "fail when it's full.",
-    help:
-      component.role === "standalone"
-        ? `Set \`${setting}\`. For a running cluster, see \`milvusc explain disks\`.`
-        : `Set \`${setting}\`, which is the size for each replica, or add replicas.`,
+    ...(component.role === "standalone"
+      ? advising`Set ${toWrite(setting)}. For a running cluster, see \`milvusc explain disks\`.`
+      : advising`Set ${toWrite(setting)}, which is the size for each replica, or add replicas.`),
   });
 }
 

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { AdvisoryId } from "../../catalog/lines.ts";
@@ -32,8 +33,8 @@ function bypassAdvice(version: string | undefined): string {
     : "";
 }
 
-const programHelp =
-  'Add `authorization on { root secret "NAME" }`. If the cluster is already running, see `milvusc explain passwords`.';
+const programHelp = advising`Add ${toWrite('authorization on { root secret "NAME" }')}. If the cluster is already
+  running, see \`milvusc explain passwords\`.`;
 
 interface WayIn {
   readonly name: string;
@@ -66,7 +67,7 @@ export const missingAuthorization = defineRule({
   hasOwnSeverities: true,
   summary: "authentication is off in production, or in a cluster that can be reached from outside",
   why: "Anyone who can reach Milvus's client port can read, change and drop every collection.",
-  help: programHelp,
+  ...programHelp,
   source: "milvus-io/milvus configs/milvus.yaml, common.security.authorizationEnabled",
   messages: {
     open: message`authentication is off, and other hosts can reach Milvus's client port`,
@@ -84,7 +85,7 @@ export const missingAuthorization = defineRule({
     if (deployment.authorization) return;
 
     const { name } = deployment;
-    const help = programHelp + bypassAdvice(deployment.milvusVersion);
+    const advice = advising`${programHelp}${bypassAdvice(deployment.milvusVersion)}`;
     const at = written(["authorization"]);
     const statement = `authorization on { root secret "${name}-root" }`;
     const fixes =
@@ -112,14 +113,14 @@ export const missingAuthorization = defineRule({
         at: wayIn.at,
         params: { door: wayIn.name },
         severity: "warning",
-        help,
+        ...advice,
         fixes,
       });
       return;
     }
 
     const isReached = findOpenClientPort({ deployment, tables }) !== undefined;
-    report(isReached ? "open" : "inside", { at: at ?? place([]), help, fixes });
+    report(isReached ? "open" : "inside", { at: at ?? place([]), ...advice, fixes });
   },
   yaml: {
     via: "program",

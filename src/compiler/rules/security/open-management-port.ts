@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { environmentName } from "../../catalog/configuration.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { ManagementSwitch } from "../../catalog/lines.ts";
@@ -63,17 +64,16 @@ export const openManagementPort = defineRule({
     if (values.has(guard.key) && values.get(guard.key) === undefined) return;
     const setting = { statement: "authorization on", setting: "management closed" };
     // A key that is set to false would win over the setting.
-    const statement = values.has(guard.key)
-      ? `\`config { ${guard.key} true }\``
-      : "`management closed`";
-    const close = edit(`use ${statement}`, (name) =>
+    const statement = values.has(guard.key) ? `config { ${guard.key} true }` : "management closed";
+    const close = edit(`use \`${statement}\``, (name) =>
       withSettings(name, [{ ...setting, words: written(["authorization"]) }]),
     );
     const where = values.has(guard.key) ? "" : " in the block of `authorization`";
     const finding = (who: string) => ({
       at: ["authorization"] as const,
       params: { who },
-      help: `Use ${statement}${where}. ${sideEffects[guard.effect]} Health checks and metrics will keep working.`,
+      ...advising`Use ${toWrite(statement)}${where}. ${sideEffects[guard.effect]} Health checks and metrics will keep
+        working.`,
       fixes: values.has(guard.key) ? [] : close(place([])),
     });
 

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { settingOf } from "../../read/view.ts";
 import { standalone, withoutObjects } from "../examples.ts";
@@ -15,7 +16,8 @@ export const plaintextCredentials = defineRule({
   why:
     "Anyone who can read the file, its history or the generated files can read and delete all " +
     "data.",
-  help: 'Use `credentials secret "NAME"` to read them from a secret. See `milvusc explain passwords`.',
+  ...advising`Use ${toWrite('credentials secret "NAME"')} to read them from a secret. See
+    \`milvusc explain passwords\`.`,
   source: "zilliztech/milvus-helm#140, #128",
   messages: {
     literal: message`the user and password for ${"component"} are written in plain text`,

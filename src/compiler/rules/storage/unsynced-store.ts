@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { type Durability, printFolderSync } from "../../catalog/stores/durability.ts";
 import { findUnsyncedServer, type UnsyncedServer } from "../../read/cluster/sync.ts";
 import { get } from "../../read/node.ts";
@@ -24,7 +25,7 @@ export const unsyncedStore = defineRule({
   hasOwnSeverities: true,
   summary: "a data store acknowledges writes before they're on disk",
   why: "Clients won't get an error for the lost rows. Replicas don't help if their hosts lose power at the same time.",
-  help: `Set \`sync on\` in the data store's block. ${manual}`,
+  ...advising`Set ${toWrite("sync on")} in the data store's block. ${manual}`,
   source: "measured with power cuts on ext4 and XFS; src/compiler/catalog/stores/durability.ts",
   messages,
   examples: {

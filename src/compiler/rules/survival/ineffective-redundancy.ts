@@ -63,6 +63,7 @@ export const ineffectiveRedundancy = defineRule({
       if (lacksMemory(deployment, part)) continue;
       const {
         help,
+        advises,
         dataWarning,
         statements = [],
       } = remedyFor(part, {
@@ -84,6 +85,7 @@ export const ineffectiveRedundancy = defineRule({
           cause: causeText(failure, topology),
         },
         help,
+        advises,
         dataWarning,
         fixes: statements.length > 0 ? fix(place([])) : [],
       });

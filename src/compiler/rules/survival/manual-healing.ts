@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { isLikeMinio } from "../../catalog/products.ts";
 import { findHealObstacle, healsOn } from "../../catalog/stores/heal-obstacles.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -24,9 +25,8 @@ export const manualHealing = defineRule({
   why:
     "Without healing, a MinIO or Silo replica doesn't catch up on the writes that it missed. After a node " +
     "upgrade, many files are missing parts, and losing one node's disks would destroy them.",
-  help:
-    "Set `heal on` in the braces after the object store's name in `storage`, so that replicas " +
-    "catch up automatically.",
+  ...advising`Set ${toWrite("heal on")} in the braces after the object store's name in \`storage\`, so that replicas
+    catch up automatically.`,
   source: "minio/minio cmd/mrf.go and cmd/data-scanner.go; measured: milvusc explain verification",
   messages: {
     production: message`after a ${"store"} replica has been down, it won't catch up until you heal it manually`,

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
@@ -46,9 +47,9 @@ export const missingStoreChoice = defineRule({
       report("queue", {
         at,
         params: { store },
-        help:
-          `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`. For a running cluster, keep ` +
-          "Woodpecker: run `milvusc build --fix` over its existing output, which adds the statements for that.",
+        ...advising`For a new cluster, add ${toWrite(`storage ${replicatedQueueFor(targets)}`)}. For a running
+          cluster, keep Woodpecker: run \`milvusc build --fix\` over its existing output, which adds the statements
+          for that.`,
         dataWarning: dataWarnings.otherQueue,
         fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets)]),
       });

@@ -1,5 +1,6 @@
 /** Finds the smallest edit that removes a counterexample, by trying edits on the model. */
 
+import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { counted } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
@@ -29,8 +30,7 @@ export interface Problem {
 
 export type Statement = readonly Level[];
 
-export interface Remedy {
-  readonly help: string;
+export interface Remedy extends Advice {
   readonly dataWarning?: string;
   /** The edit, if it leaves the stores as they are, and the problem that remains after it. */
   readonly statements?: readonly Statement[];
@@ -66,7 +66,7 @@ export function remedyFor(part: Part, problem: Problem): Remedy {
 }
 
 export function writing(statements: readonly Statement[]): Remedy {
-  return { help: `Use \`${printStatements(statements)}\`.`, statements };
+  return { ...advising`Use ${toWrite(printStatements(statements))}.`, statements };
 }
 
 /** Returns the statements on one line. Those with the same head share a block. */
@@ -173,7 +173,7 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
   const leaderCount =
     (leader && enoughReplicas({ ...leader, count: loadable }, edited)) ?? loadable;
 
-  const { help, statements = [] } = writing([
+  const { statements = [], ...edit } = writing([
     ...resized(part, count, problem),
     ...(leader ? resized(leader, leaderCount, problem) : []),
     ...copiesStatements(problem, copies),
@@ -181,7 +181,7 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
   const sizeHelp = deployment.workload ? "" : ` Or specify ${dataSize}`;
   const share = counted(smallestShare(count, copies), "query node");
   return {
-    help: `${help} Your data must then fit on ${share}.${sizeHelp}`,
+    ...advising`${edit} Your data must then fit on ${share}.${sizeHelp}`,
     statements,
     after: leader ? withCount(edited, leader, leaderCount) : edited,
   };
@@ -243,9 +243,8 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   const members = deployment.dependencies.find(({ product }) => product === part.group)?.members;
   if (holds({ ...part, spread }, problem))
     return {
-      help:
-        `Use \`storage ${part.group}(${members}) { spread ${spread} }\`. Replicas that have already ` +
-        "started will stay where their volumes are, so check which nodes they're on.",
+      ...advising`Use ${toWrite(`storage ${part.group}(${members}) { spread ${spread} }`)}. Replicas that have
+        already started will stay where their volumes are, so check which nodes they're on.`,
       store: { replaces: part.group, product: part.group, count: members ?? part.count, spread },
     };
 
@@ -266,9 +265,8 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   );
   if (count === undefined)
     return {
-      help:
-        `With only ${domains} ${unit}s, no number of replicas is enough. Add a third one, ` +
-        `and use \`survive ${unit}\`. Or use \`external ${external}\`.`,
+      ...advising`With only ${domains} ${unit}s, no number of replicas is enough. Add a third one, and use
+        ${toWrite(`survive ${unit}`)}. Or use ${toWrite(`external ${external}`)}.`,
       dataWarning: dataWarnings.otherStore,
     };
 
@@ -277,7 +275,8 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   const holdsLog = kind === "objects" && hasLogInObjects(deployment.dependencies);
   const otherQueue = holdsLog ? ` and replace Woodpecker with \`${queue}\`` : "";
   return {
-    help: `Before the cluster first starts, use \`${statement}\`${otherQueue}. Or use \`external ${external}\`.`,
+    ...advising`Before the cluster first starts, use ${toWrite(statement)}${otherQueue}. Or use
+      ${toWrite(`external ${external}`)}.`,
     dataWarning,
     store: { replaces: part.group, product, count, spread: edited.spread },
   };

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { counterexamples } from "../../survival/failures.ts";
@@ -71,7 +72,7 @@ export const singleReplica = defineRule({
     report(other === undefined ? "single" : "several", {
       at: ["components", first.role],
       params: { ...first, roles: listed(names) },
-      help: `Use \`${statements.join("; ")}\`.`,
+      ...advising`Use ${toWrite(statements.join("; "))}.`,
       fixes: mayScale ? addStatements(...statements)(place([])) : [],
     });
   },

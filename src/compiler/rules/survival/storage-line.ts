@@ -1,5 +1,6 @@
 /** Writes the one `storage` statement that meets a goal. */
 
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
@@ -32,8 +33,11 @@ export function adviseStorage(
       changes.find(({ replaces }) => replaces === store),
     ),
   );
-  const statement = `\`storage ${line.join(", ")}\``;
-  const replaces = items.length > 0 ? " instead of your current `storage` statement" : "";
+  const statement = `storage ${line.join(", ")}`;
+  const edit =
+    items.length > 0
+      ? `\`${statement}\` instead of your current \`storage\` statement`
+      : toWrite(statement);
 
   const keepsMembers = changes.every(({ product, count }) =>
     problem.deployment.dependencies.some(
@@ -41,18 +45,15 @@ export function adviseStorage(
     ),
   );
   if (keepsMembers)
-    return {
-      help:
-        `Use ${statement}${replaces}. Replicas that have already started will stay ` +
-        "where their volumes are, so check which nodes they're on.",
-    };
+    return advising`Use ${edit}. Replicas that have already started will stay where their volumes are, so check which
+      nodes they're on.`;
 
   const reason =
     queueChanges.length > 0
       ? " This also replaces Woodpecker, which would lose rows on an object store with several replicas."
       : "";
   return {
-    help: `Before the cluster first starts, use ${statement}${replaces}.${reason} Or use \`external\` data stores.`,
+    ...advising`Before the cluster first starts, use ${edit}.${reason} Or use \`external\` data stores.`,
     dataWarning: dataWarnings.otherMembers,
   };
 }

@@ -63,7 +63,8 @@ export const unforcedCopies = defineRule({
       const edits = editCluster(place([]), deployment.name, statements);
       const fixes =
         edits.length > 0 ? [{ title, safe: false, warning: priceOfForcing, edits }] : [];
-      return { help: writing(statements).help, fixes };
+      const { help, advises } = writing(statements);
+      return { help, advises, fixes };
     };
 
     if (loss === undefined) {

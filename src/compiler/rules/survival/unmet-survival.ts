@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { groupKeys } from "../../catalog/milvus/groups.ts";
@@ -73,9 +74,12 @@ export const unmetSurvival = defineRule({
     if (loss === undefined) return;
 
     if (deployment.mode === "standalone") {
-      const help =
-        "Set `survive off` in this cluster. To switch to a distributed cluster, see `milvusc explain moving-data`.";
-      report("standalone", { at: ["survival"], params: { unit: loss.unit }, help });
+      report("standalone", {
+        at: ["survival"],
+        params: { unit: loss.unit },
+        ...advising`Set ${toWrite("survive off")} in this cluster. To switch to a distributed cluster, see
+          \`milvusc explain moving-data\`.`,
+      });
       return;
     }
 
@@ -161,19 +165,25 @@ function reportProblem(context: Context, problem: Problem): void {
   }
 
   if (changes.length > 0) {
-    const { help, dataWarning } = adviseStorage(context.place([]), changes, problem);
-    const further = needsSkip && !patchesSkip ? ` Also add \`${printPath(skip)}\`.` : "";
+    const { dataWarning, ...storage } = adviseStorage(context.place([]), changes, problem);
+    const further =
+      needsSkip && !patchesSkip ? advising` Also add ${toWrite(printPath(skip))}.` : "";
     const ofStores = remaining.flatMap(({ failure, store }) => (store ? failure : []));
     const stores = [...replaceWoodpecker(changes, problem), ...changes];
     const fixes =
       context.environment === "production"
         ? fixStores(context.place([]), context.deployment, stores, further ? [skip] : [])
         : [];
-    reportFailures(context, problem, ofStores, { help: help + further, dataWarning, fixes });
+    reportFailures(context, problem, ofStores, {
+      ...advising`${storage}${further}`,
+      dataWarning,
+      fixes,
+    });
   }
 
-  for (const { failure, help, dataWarning, store } of remaining)
-    if (store === undefined) reportFailures(context, after, [failure], { help, dataWarning });
+  for (const { failure, help, advises, dataWarning, store } of remaining)
+    if (store === undefined)
+      reportFailures(context, after, [failure], { help, advises, dataWarning });
 }
 
 /** Returns the roles of which one host or zone may hold all replicas, with the `spread` that they need. */
@@ -197,7 +207,7 @@ function writeSpread({ written }: Context, { name, role, resourceGroup, spread }
   return resourceGroup ? [[`group ${resourceGroup}`], [role], setting] : [[role], setting];
 }
 
-type Advice = Pick<RulePlace, "help" | "dataWarning" | "fixes">;
+type Advice = Pick<RulePlace, "help" | "advises" | "dataWarning" | "fixes">;
 
 function adviseRoles(
   { deployment, place }: Context,
@@ -206,9 +216,10 @@ function adviseRoles(
   after: Problem,
 ): Advice {
   const addsCopies = after.topology.pools !== before.topology.pools && !deployment.workload;
-  const help =
-    writing(statements).help +
-    (addsCopies ? ` Fewer in-memory replicas may be enough if you first specify ${dataSize}` : "");
+  const note = addsCopies
+    ? ` Fewer in-memory replicas may be enough if you first specify ${dataSize}`
+    : "";
+  const advice = advising`${writing(statements)}${note}`;
   const forces = statements
     .flat()
     .some(([key]) => key === "copies" || key === groupKeys.override || key === groupKeys.load);
@@ -216,9 +227,9 @@ function adviseRoles(
 
   const mayScale = statements.flat().every(([words]) => mayHaveReplicas(deployment, words));
   const edits = mayScale ? editCluster(place([]), deployment.name, statements) : [];
-  if (edits.length === 0) return { help: `${help} ${warning}` };
+  if (edits.length === 0) return advising`${advice} ${warning}`;
   return {
-    help,
+    ...advice,
     fixes: [{ title: `use \`${printStatements(statements)}\``, safe: false, warning, edits }],
   };
 }

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { groupKeys } from "../../catalog/milvus/groups.ts";
 import { hasGroups } from "../../model/groups.ts";
@@ -57,7 +58,7 @@ export const emptyGroup = defineRule({
           why:
             "With this setting, an in-memory replica only uses streaming nodes in " +
             "its own group, and can't be searched without one.",
-          help: `Add \`${inGroup(resourceGroup, "streamingnode")}\`, or remove the setting.`,
+          ...advising`Add ${toWrite(inGroup(resourceGroup, "streamingnode"))}, or remove the setting.`,
         });
   },
   yaml: {

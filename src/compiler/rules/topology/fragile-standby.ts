@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { clientPublications } from "../../model/queries.ts";
 import {
   dockerNetworksOf,
@@ -118,7 +119,8 @@ function checkWay(
       why:
         `Cluster "${params.other}" can only replicate data to it through ` +
         "a proxy or tunnel that you set up yourself.",
-      help: "Add `expose client PORT`, either without an address or with one that the other site can reach.",
+      ...advising`Add ${toWrite("expose client PORT")}, either without an address or with one that the other site
+        can reach.`,
     });
   else if (/\.svc\b/.test(host))
     report("inside", {
@@ -154,8 +156,7 @@ function checkWay(
     report("password", {
       ...place,
       why: "Anyone on the network path between the sites can read them.",
-      help:
-        'Use `tls server`. If the sites have a private link, you can add `allow fragile-standby "REASON"` to ' +
-        "the cluster file instead.",
+      ...advising`Use ${toWrite("tls server")}. If the sites have a private link, you can add
+        \`allow fragile-standby "REASON"\` to the cluster file instead.`,
     });
 }

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
 import { productOf } from "../../catalog/products.ts";
@@ -41,9 +42,8 @@ export const invalidErasureSet = defineRule({
         component: name,
         params: { count, product: name },
         why: "Each server would have its own separate set of objects.",
-        help:
-          "Run a single server. If you need to survive its loss, use `external s3`, or " +
-          `\`minio(${safeMembers.objects})\` together with Kafka or Pulsar.`,
+        ...advising`Run a single server. If you need to survive its loss, use ${toWrite("external s3")}, or
+          \`minio(${safeMembers.objects})\` together with Kafka or Pulsar.`,
         fixes: [write(name)],
       });
       return;

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { showsCertificate } from "../../catalog/milvus/replication.ts";
 import { replicatorOf } from "../../model/replication.ts";
 import { isLoopback } from "../queries.ts";
@@ -77,9 +78,8 @@ function checkNames(primary: Side, standby: Side, report: Report): void {
     report("channels", {
       ...place,
       params: { ...names, ours: ours.count, theirs: theirs.count },
-      help:
-        `Add \`config { rootCoord.dmlChannelNum ${ours.count} }\` in ` +
-        `"${names.standby}" before that cluster first starts.`,
+      ...advising`Add ${toWrite(`config { rootCoord.dmlChannelNum ${ours.count} }`)} in "${names.standby}" before
+        that cluster first starts.`,
     });
   if (url !== undefined && url === standby.site.url)
     report("same", {
@@ -93,11 +93,10 @@ function checkNames(primary: Side, standby: Side, report: Report): void {
 function checkAddress(one: Side, other: Side, report: Report): void {
   const { name, url } = one.site;
   const params = { name, other: other.site.name };
-  const help =
-    `Add \`address ${name} "http://HOST:PORT"\` in the block of ` +
-    `\`standby-of\`, with an address that "${params.other}" can reach.`;
+  const advice = advising`Add ${toWrite(`address ${name} "http://HOST:PORT"`)} in the block of \`standby-of\`, with an
+    address that "${params.other}" can reach.`;
   if (url === undefined) {
-    report("address", { at: ["replication"], in: one.resolved, params, help });
+    report("address", { at: ["replication"], in: one.resolved, params, ...advice });
     return;
   }
   const place = { at: addressPath(one), in: one.resolved, params };
@@ -113,7 +112,7 @@ function checkAddress(one: Side, other: Side, report: Report): void {
       help: 'Use an address such as "https://milvus.example.com:19530".',
     });
   else if (isOwn || isLoopback(host) || /^(?:(?:.*\.)?localhost|0\.0\.0\.0|\[::\])$/.test(host))
-    report("local", { ...place, params: { ...params, host }, help });
+    report("local", { ...place, params: { ...params, host }, ...advice });
   else if (protocol === "http:" && one.deployment.tls !== "off")
     report("plain", { ...place, help: "Start the address with https://." });
 }

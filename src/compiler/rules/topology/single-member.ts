@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
@@ -100,7 +101,7 @@ export const singleMember = defineRule({
     report(other === undefined ? first.kind : "several", {
       at: [],
       params: { product: first.product, products: listed(unwritten.map(({ product }) => product)) },
-      help: `Use \`${statement}\`.`,
+      ...advising`Use ${toWrite(statement)}.`,
       fixes: isFree ? [addStatements(statement)] : [],
     });
   },

@@ -1,3 +1,4 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { groupKeys, nameInGroup } from "../../catalog/milvus/groups.ts";
 import { loadedCopies } from "../../catalog/sizing/copies.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -43,9 +44,8 @@ export const unloadableReplicas = defineRule({
         copies,
         nodes: listed(few.map(({ role, group, count }) => `${nameInGroup(role, group)} x${count}`)),
       },
-      ...(deployment.mode === "distributed" && {
-        help: `Use \`${enough}\`, or lower the number of in-memory replicas.`,
-      }),
+      ...(deployment.mode === "distributed" &&
+        advising`Use ${toWrite(enough)}, or lower the number of in-memory replicas.`),
     });
   },
   yaml: {

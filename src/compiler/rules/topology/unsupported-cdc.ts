@@ -1,8 +1,9 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { firstWithCdc, firstWithStandby } from "../../catalog/milvus/replication.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { replicatorOf } from "../../model/replication.ts";
-import { defineRule, message } from "../rule.ts";
+import { defineRule, message, versionInUse } from "../rule.ts";
 
 const replacements: Readonly<Record<string, string>> = {
   "embedded-etcd": "etcd",
@@ -22,7 +23,7 @@ export const unsupportedCdc = defineRule({
     "milvus-io/milvus internal/util/streamingutil/util/wal_selector.go, pkg/util/paramtable/service_param.go " +
     "@3.0.0; #49533; zilliztech/milvus-helm values.yaml (cdc.replicas)",
   messages: {
-    version: message`${"what"} needs Milvus ${"first"} or later, but this cluster runs ${"version"}`,
+    version: message`${"what"} needs Milvus ${"first"} or later${"inUse"}`,
     replicas: message`\`cdc\` can't have more than one replica`,
     inside: message`\`cdc\` runs as a separate process, so it won't start with \`storage ${"product"}\`, which is
       embedded in Milvus`,
@@ -36,7 +37,12 @@ export const unsupportedCdc = defineRule({
     const see = [{ at: ["components", cdc.name] as const, message: "cdc is added here" }];
     if (!isAtLeast(version, first)) {
       const help = "Upgrade the cluster first. See `milvusc explain upgrades`.";
-      report("version", { at: ["milvusVersion"], params: { what, first, version }, see, help });
+      report("version", {
+        at: ["milvusVersion"],
+        params: { what, first, ...versionInUse(version) },
+        see,
+        help,
+      });
       return;
     }
     if (cdc.count > 1)
@@ -48,12 +54,12 @@ export const unsupportedCdc = defineRule({
     for (const { kind, product } of dependencies) {
       const other = replacements[product];
       if (other === undefined) continue;
-      const help = `Use \`storage ${other}\`.`;
+      const advice = advising`Use ${toWrite(`storage ${other}`)}.`;
       report("inside", {
         at: ["dependencies", kind],
         params: { product },
         see,
-        help,
+        ...advice,
         dataWarning: dataWarnings.otherQueue,
       });
     }

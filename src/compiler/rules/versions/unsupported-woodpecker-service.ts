@@ -8,7 +8,7 @@ import { resolvedOf } from "../../read/value.ts";
 import { settingOf, storeOf } from "../../read/view.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, externalOf, literalOf } from "../queries.ts";
-import { defineRule, message } from "../rule.ts";
+import { defineRule, message, versionInUse } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
 const embed = "`woodpecker` without a replica count, which runs inside Milvus.";
@@ -25,7 +25,7 @@ export const unsupportedWoodpeckerService = defineRule({
     "milvus-io/web-content v3.0.x/site/en/adminGuide/woodpecker.md; " +
     "zilliztech/woodpecker build/docker/scripts/start-woodpecker.sh: address, user and password only",
   messages: {
-    version: message`running Woodpecker as a separate service needs Milvus 3.0, but this cluster runs ${"version"}`,
+    version: message`running Woodpecker as a separate service needs Milvus 3.0${"inUse"}`,
     mode: message`running Woodpecker as a separate service needs a distributed cluster`,
     members: message`the Woodpecker service needs at least 3 replicas, but has ${"count"}`,
     encrypted: message`the Woodpecker service can't connect to ${"store"} over TLS`,
@@ -47,7 +47,7 @@ export const unsupportedWoodpeckerService = defineRule({
     if (!hasFeature(version, "woodpeckerService"))
       report("version", {
         at,
-        params: { version },
+        params: versionInUse(version),
         help: `Upgrade Milvus, or use ${embed}`,
         fixes,
       });
@@ -123,7 +123,7 @@ export const unsupportedWoodpeckerService = defineRule({
       if (version === undefined || hasFeature(version, "woodpeckerService")) return;
       report("version", {
         at: type.at,
-        params: { version },
+        params: versionInUse(version),
         severity: "warning",
         why: "Milvus won't be able to write to its message queue.",
       });

@@ -1,5 +1,6 @@
 /** Reports a statement that loses against a wider one, as `place querynode` against a later `place all`. */
 
+import { advising, toWrite } from "../../../../base/diagnostics/advice.ts";
 import type { IrPath } from "../../../model/origins.ts";
 import type { Limits } from "../../support.ts";
 import type { Layout } from "../layout.ts";
@@ -88,8 +89,7 @@ function checkStorageClass({ options, deployment, target }: Layout, limits: Repo
   const { storageClass, storageClasses } = options;
   if (plain === undefined || all === undefined) return;
   if (deployment.components.some(({ name }) => storageClasses.get(name) === storageClass)) return;
-  const help =
-    `Remove this setting, or use \`storage-class all ${storageClass}\`. Existing PVCs keep their storage class ` +
-    "(see `milvusc explain disks`).";
+  const help = advising`Remove this setting, or use ${toWrite(`storage-class all ${storageClass}`)}. Existing PVCs
+    keep their storage class (see \`milvusc explain disks\`).`;
   limits.dropped("storageClass", [plain, all], {}, help);
 }

@@ -1,4 +1,6 @@
 /** Reports statements that do less than they read as. Their output is released, so it stays as it is. */
+
+import { type Advice, advising, toWrite } from "../../../../base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../../model/origins.ts";
@@ -45,8 +47,10 @@ function checkSourceRanges(layout: Layout, limits: PartialEffects): void {
   const { options, client, target } = layout;
   const { sourceRanges, clients, pathOf } = options;
   if (sourceRanges !== undefined || hasOwnRanges(layout)) return;
-  const helpFor = (ranges: readonly string[]): string =>
-    `Use \`service load-balancer { source-ranges ${ranges.map((one) => `"${one.trim()}"`).join(", ")} }\`.`;
+  const helpFor = (ranges: readonly string[]): Advice => {
+    const list = ranges.map((range) => `"${range.trim()}"`).join(", ");
+    return advising`Use ${toWrite(`service load-balancer { source-ranges ${list} }`)}.`;
+  };
   const annotated = metadataOf(client.component, options, "service", "annotations")?.get(
     rangesAnnotation,
   );
@@ -57,7 +61,7 @@ function checkSourceRanges(layout: Layout, limits: PartialEffects): void {
   } else if (admitted.length > 0) {
     const why =
       "Behind many load balancers, a NetworkPolicy only sees a node's address instead of the client's.";
-    const help = `${helpFor(admitted)} ${why}`;
+    const help = advising`${helpFor(admitted)} ${why}`;
     limits.dropped("openBalancer", [pathOf("clients"), pathOf("service")], {}, help);
   }
 }
@@ -90,9 +94,8 @@ function checkTolerations({ options }: Layout, { dropped, isWritten }: PartialEf
       const [, rest, effect] =
         /^(?:(.*):)?((?:Prefer)?NoSchedule|NoExecute|Exists)$/.exec(value) ?? [];
       if (effect === undefined) continue;
-      const help =
-        `Use \`tolerate "${key}"${rest ? ` "${rest}"` : ""}\`, which ` +
-        "tolerates the taint whatever its effect is.";
+      const help = advising`Use ${toWrite(`tolerate "${key}"${rest ? ` "${rest}"` : ""}`)}, which tolerates the
+        taint whatever its effect is.`;
       const place = at.map((path): IrPath => [...path, `tolerate:${key}`]).find(isWritten);
       dropped("effect", place ?? ["targets"], { value }, help);
     }
