@@ -24,13 +24,14 @@ import { Failure } from "../cluster/tools.ts";
 import { loadPlatform } from "../platforms/index.ts";
 import type { Findings, Installed } from "./installer.ts";
 import { isUsedUp, singleUseCodes } from "./record/allows.ts";
+import type { DataRecord } from "./record/format.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
 import { warnAfterStop } from "./record/long-stop.ts";
 import { warnOfDroppedProtections } from "./record/protections.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
 import { overruleUnstarted } from "./record/unstarted.ts";
-import { findUndercutVersion, weighVersions } from "./record/versions.ts";
+import { findUndercutVersion, findUnpinnedImage, weighVersions } from "./record/versions.ts";
 import { downgradeCodes, joinRefusals, refuseChanges, seriesCodes } from "./refusals.ts";
 
 type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" | "steps";
@@ -67,8 +68,8 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const wanted = await readSide(
     after === snapshot.files ? snapshot : { ...snapshot, files: after },
   );
-  const wasProduction = installed.evidence?.survey.record?.isProduction;
-  const compared = before && (await compareSides(snapshot, before, after, wasProduction));
+  const record = installed.evidence?.survey.record;
+  const compared = before && (await compareSides(snapshot, before, after, record));
   const found = { installed: compared?.installedView, missing, wanted };
 
   const { evidence } = installed;
@@ -312,20 +313,25 @@ async function compareSides(
   snapshot: Snapshot,
   before: readonly YamlFile[],
   after: Snapshot["files"],
-  wasProduction?: boolean,
+  record?: DataRecord,
 ): Promise<{ changes: readonly Change[]; installedView: ClusterView; comparison: Comparison }> {
   const counterpart = after.filter((file) => "documents" in file);
   const views = [
     {
       ...(await readSide({ ...snapshot, files: before, counterpart })),
-      isProduction: wasProduction,
+      isProduction: record?.isProduction,
     },
     await readSide(after === snapshot.files ? snapshot : { ...snapshot, files: after }),
   ] as const;
 
   const harmless = unreadOnBothSides(...views).map(({ why }) => why);
-  const compared = compareViews(...views, await loadPlatform(snapshot.entry), harmless);
-  const explained = compared.changes.map((change) =>
+  const platform = await loadPlatform(snapshot.entry);
+  const compared = compareViews(...views, platform, harmless);
+  const changes = [
+    ...findUnpinnedImage(compared.comparison, record, platform),
+    ...compared.changes,
+  ];
+  const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
   return { changes: explained, installedView: views[0], comparison: compared.comparison };

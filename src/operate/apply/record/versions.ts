@@ -4,7 +4,14 @@
  */
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { currentText, unknown } from "../../../compiler/read/value.ts";
+import { changeOf } from "../../../review/changes/compare.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import { pinnedVersion } from "../../../review/changes/kinds/versions.ts";
+import type { Comparison } from "../../../review/changes/pair.ts";
+import type { Platform } from "../../../review/changes/platform.ts";
 import { readImageVersion } from "../procedures/state.ts";
+import type { DataRecord } from "./format.ts";
 import type { Evidence, History, NamedVersion } from "./history.ts";
 import { findValidRecord, isDeleted } from "./records.ts";
 
@@ -51,4 +58,24 @@ function listInstalledVersions({ survey, wanted }: History): readonly NamedVersi
 export function findUndercutVersion({ doubt, wanted }: History): string | undefined {
   const newest = doubt?.newer[0].version;
   return newest && wanted.milvus && compareVersions(wanted.milvus, newest) < 0 ? newest : undefined;
+}
+
+/**
+ * Returns a change if Milvus runs from a tag such as `latest` that `apply` did not install. An image without a version
+ * is read as if it had that of the cluster file, which only holds if a cluster file has named the image.
+ */
+export function findUnpinnedImage(
+  comparison: Comparison,
+  record: DataRecord | undefined,
+  platform: Platform,
+): readonly Change[] {
+  const { before } = comparison;
+  const image = before.workloads.find(({ product }) => product === "milvus")?.image;
+  const isRecorded = record?.cluster.workloads.some((own) => own.image === currentText(image));
+  if (image === undefined || isRecorded) return [];
+
+  const unpinned = { ...before, milvus: unknown("the image has no version") };
+  return pinnedVersion
+    .find({ ...comparison, before: unpinned }, platform)
+    .map((found) => changeOf(pinnedVersion, found));
 }

@@ -188,7 +188,7 @@ const unknownVersion = defineChange({
     becomesPinned(comparison) ? [] : findUnversionedImageChange(comparison, allData),
 });
 
-const pinnedVersion = defineChange({
+export const pinnedVersion = defineChange({
   code: "pinned-version",
   rank: "outage",
   needsManualStep: true,
