@@ -13,7 +13,8 @@ export function runAction(cwd: string, context: Record<string, string>) {
     context[name] ??
     (name === "github.action_path" ? root : (inputs[name.replace("inputs.", "")]?.default ?? ""));
 
-  const results = runs.steps.slice(1).map(({ run, env }) => {
+  const steps = runs.steps.slice(runs.steps.findIndex(({ id }) => id === "install") + 1);
+  const results = steps.map(({ run, env }) => {
     const variables = Object.entries(env).map(([name, text]) => [
       name,
       text.replace(/\$\{\{ (\S+) \}\}/g, evaluate),

@@ -15,6 +15,8 @@ export interface Guard {
   readonly confirmation?: string;
   /** Set if the change can lose rows, whatever else it does. All other guards have the rank `refused` in `diff`. */
   readonly losesData?: true;
+  /** The code of the refusal of `apply`, if it is not the row's. */
+  readonly codeInApply?: string;
   /** Where the guard does not stop the change, and why. */
   readonly exceptions?: {
     /** `build` only warns, even with `gitops`. Without `gitops`, it stops only if `losesData` is set. */
@@ -54,12 +56,18 @@ export const guards: Readonly<Record<string, Guard>> = {
   // These two also put data at risk. `allow data-left-behind` may be meant for another change, so it isn't enough.
   "skipped-version": { allow: "skipped-version" },
   "older-milvus": { allow: "older-milvus" },
-  "older-patch": { allow: "older-patch", exceptions: { build: reversible } },
+  // `apply` also finds downgrades in the pods and in the saved state, and refuses them all alike.
+  "older-patch": {
+    allow: "older-patch",
+    codeInApply: "older-milvus",
+    exceptions: { build: reversible },
+  },
   "pinned-version": {
     ...manualStep,
     exceptions: { build: "Generated files always have a version." },
   },
 
+  // For a stopped cluster, the saved state only shows whether root had the default password.
   "first-start-setting": { ...manualStep, exceptions: { build: reversible } },
   "added-members": { ...manualStep, exceptions: { build: "The existing members keep the data." } },
   "ambiguous-store": {

@@ -263,7 +263,7 @@ export class Docker {
           Networks: Object.fromEntries(
             (Array.isArray(networks) ? networks : Object.keys(networks)).map((network) => [
               `${this.project}_${network}`,
-              { Aliases: [name] },
+              { Aliases: [name, ...(networks[network]?.aliases ?? [])] },
             ]),
           ),
         },
