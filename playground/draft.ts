@@ -1,29 +1,29 @@
 /**
- * Keeps what the visitor has typed across a reload. The tab's session storage can hold passwords, which the address
- * must not, because it stays in the browser and ends with the tab.
+ * Keeps what the visitor has typed while the tab is open. The tab's session storage can hold passwords, which the
+ * address must not, because an address stays in the browser's history.
  */
 import type { Shared } from "./link.ts";
 
 export interface Draft extends Shared {
-  /** The visitor's earlier texts, which an example or a pasted file has replaced. */
+  /** The visitor's earlier texts, which an example, a link or a pasted file has replaced. */
   readonly ownTexts: readonly string[];
+  /** The options of an import, by name. */
+  readonly facts?: Readonly<Record<string, string>>;
 }
 
 const key = "milvusc-playground-draft";
 
 export function saveDraft(draft: Draft): void {
   try {
-    sessionStorage.setItem(key, JSON.stringify({ ...draft, hash: location.hash }));
+    sessionStorage.setItem(key, JSON.stringify(draft));
   } catch {
     // The browser forbids storage, so a reload keeps only what the address has.
   }
 }
 
-/** Returns the draft, unless the visitor has opened another link since it was saved. */
 export function loadDraft(): Draft | undefined {
   try {
-    const { hash, ...draft } = JSON.parse(sessionStorage.getItem(key) ?? "{}");
-    return hash === location.hash ? draft : undefined;
+    return JSON.parse(sessionStorage.getItem(key) ?? "null") ?? undefined;
   } catch {
     return undefined;
   }

@@ -19,8 +19,9 @@ import {
 } from "@codemirror/view";
 import { ask } from "./compiler.ts";
 import { element, inline, markdown } from "./elements.ts";
+import { examples } from "./examples.ts";
 import { keepOwnText } from "./menu.ts";
-import { isPastedYaml, isYamlFile } from "./text-kind.ts";
+import { isClusterFile, isPastedYaml, isYamlFile } from "./text-kind.ts";
 import type { Answers, Problem } from "./worker.ts";
 
 type Checked = Awaited<ReturnType<Answers["check"]>>;
@@ -40,9 +41,16 @@ const colours = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
+interface EditorOptions {
+  readonly text: string;
+  readonly onChange: () => void;
+  /** Called when the visitor pastes a whole cluster file. */
+  readonly onPastedFile: (text: string) => void;
+}
+
 export function createEditor(
   parent: Element,
-  { text, onChange }: { readonly text: string; readonly onChange: () => void },
+  { text, onChange, onPastedFile }: EditorOptions,
 ): EditorView {
   const extensions = [
     lineNumbers(),
@@ -57,7 +65,15 @@ export function createEditor(
         isPointing = true;
       },
     }),
-    EditorView.domEventHandlers({ paste: pasteYaml }),
+    EditorView.domEventHandlers({
+      paste({ clipboardData }, view) {
+        const pasted = clipboardData?.getData("text/plain") ?? "";
+        const replacesAll = replacesText(pasted, String(view.state.doc));
+        if (replacesAll) void replaceText(view, pasted);
+        if (isClusterFile(pasted)) onPastedFile(pasted);
+        return replacesAll;
+      },
+    }),
     hoverTooltip(explanation, { hideOnChange: true }),
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ "aria-label": "Cluster file", spellcheck: "false" }),
@@ -91,12 +107,11 @@ export async function replaceText(view: EditorView, text: string): Promise<void>
   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } });
 }
 
-/** A YAML file makes no sense inside a program, so it replaces the program. Undo brings that back. */
-function pasteYaml({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
-  const text = clipboardData?.getData("text/plain") ?? "";
-  if (!isYamlFile(text) || isPastedYaml(String(view.state.doc))) return false;
-  void replaceText(view, text);
-  return true;
+/** A whole file replaces an untouched example, and a YAML file makes no sense inside any program. */
+function replacesText(pasted: string, current: string): boolean {
+  const isExample = examples.some(({ text }) => text === current);
+  if (isYamlFile(pasted)) return isExample || !isPastedYaml(current);
+  return isExample && isClusterFile(pasted);
 }
 
 export function showChecked(

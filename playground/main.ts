@@ -2,24 +2,25 @@
 import { ask, isFailedDownload } from "./compiler.ts";
 import { loadDraft, saveDraft } from "./draft.ts";
 import { applyFix, createEditor, replaceText, select, showChecked } from "./editor.ts";
-import { afterPause, element, find, inline, latest } from "./elements.ts";
+import { afterPause, element, find, latest } from "./elements.ts";
 import { examples } from "./examples.ts";
-import { decodeLink, encodeLink, type Shared } from "./link.ts";
+import { decodeLink, type Shared } from "./link.ts";
 import { keepOwnText, listOwnTexts, onMenuChoice, showInMenu } from "./menu.ts";
 import { copy, copyFile, offerFiles, type ShownFile, showFiles } from "./output.ts";
 import { showPicture } from "./picture.ts";
 import { countsOf, problemItems } from "./problems.ts";
-import { isLinkable, isPastedYaml } from "./text-kind.ts";
+import { dropLink, prepareLink, requestLink } from "./share.ts";
+import { isPastedYaml } from "./text-kind.ts";
 import { applyChosenTheme } from "./theme.ts";
 import type { Problem } from "./worker.ts";
 
 const status = find("#status");
 const targets = find<HTMLFormElement>("#targets");
 const facts = find<HTMLFormElement>("#facts");
+const fields = [...facts.querySelectorAll("input")];
 const clusters = find<HTMLSelectElement>("#clusters");
 const output = find("#output");
 const hint = find("#hint");
-const unlinked = find("#unlinked");
 const damage = find("#damage");
 
 // The page's scripts have arrived, so any further failure is reported by the listener below.
@@ -32,24 +33,24 @@ addEventListener("unhandledrejection", ({ reason }) => {
 applyChosenTheme();
 
 const decoded = await decodeLink(location.hash);
+const linked = decoded === "damaged" ? undefined : decoded;
 const draft = loadDraft();
-const shared = draft ?? (decoded === "damaged" ? undefined : decoded);
+const shared = linked ?? (decoded === "damaged" ? undefined : draft);
 for (const text of draft?.ownTexts ?? []) keepOwnText(text);
+if (draft !== undefined && draft.text !== shared?.text) keepOwnText(draft.text);
+for (const field of fields) field.value = draft?.facts?.[field.name] ?? "";
 let chosenCluster = shared?.cluster;
 damage.hidden = decoded !== "damaged";
 const view = createEditor(find("#editor"), {
   text: shared?.text ?? (examples[0]?.text as string),
   onChange: () => {
     damage.hidden = true;
-    keepDraft();
-    void update();
+    change();
   },
+  onPastedFile: selectOwnTarget,
 });
 /** Waits for a pause in typing, because screen readers read each new status aloud. */
 const say = afterPause();
-/** Waits for a pause in typing, because Safari allows only 100 changes of the address in 30 seconds. */
-const save = afterPause();
-let link = location.href;
 
 const targetsShown = ask("targets").then(showTargets);
 
@@ -57,6 +58,7 @@ const targetsShown = ask("targets").then(showTargets);
 const update = latest(async () => {
   output.ariaBusy = "true";
   offerFiles(false);
+  dropLink();
   try {
     await showResults();
   } finally {
@@ -72,7 +74,7 @@ async function showResults(): Promise<void> {
   const isYaml = isPastedYaml(text);
   [targets.hidden, facts.hidden] = [isYaml, !isYaml];
   if (isYaml) {
-    void keepLink("You can't create a link to pasted YAML, because it may contain passwords.");
+    await prepareLink(currentContent(), false);
     return await showYaml();
   }
 
@@ -82,13 +84,13 @@ async function showResults(): Promise<void> {
   showChecked(view, checked);
   showProblems(checked.problems);
   const cluster = showClusters(checked.clusters);
-  void keepLink(findObstacleToLink(text, checked.hasSecret));
+  await prepareLink(currentContent(), checked.hasSecret);
   const { picture, files } = await ask("preview", text, cluster, target);
   showPicture(picture, async (component) => {
     const found = await ask("statement", String(view.state.doc), cluster, component);
     if (found !== undefined) select(view, found);
   });
-  showFiles(files, `${cluster}-${target}`);
+  showFiles(files, `${cluster}-${target}`, target);
 
   const hasErrors =
     checked.clusters.length > 0 || checked.problems.some(({ severity }) => severity === "error");
@@ -107,7 +109,6 @@ function hintFor([main]: readonly ShownFile[], hasErrors: boolean): string {
 
 async function showYaml(): Promise<void> {
   const { doc } = view.state;
-  const fields = [...facts.querySelectorAll("input")];
   const given = fields.filter(({ value, validity }) => value !== "" && validity.valid);
   const shown = await ask(
     "yaml",
@@ -123,7 +124,7 @@ async function showYaml(): Promise<void> {
   showProblems(shown.problems);
   showClusters([]);
   showPicture(shown.picture);
-  showFiles(shown.files, "imported");
+  showFiles(shown.files, "imported", "import");
   hint.hidden = false;
   hint.textContent =
     "This page only sees the text that you pasted. For a real import, run milvusc import with all of the " +
@@ -135,39 +136,33 @@ function currentContent(): Shared {
   return { text: String(view.state.doc), target, cluster: chosenCluster };
 }
 
-function keepDraft(): void {
+/** Follows a change by the visitor. A link in the address no longer matches the page, so it goes. */
+function change(): void {
+  if (location.hash !== "") history.replaceState(null, "", location.pathname + location.search);
+
   const content = currentContent();
   showInMenu(content.text);
-  // A damaged address stays until the first edit, so that the user can compare it with the link that was sent.
-  if (damage.hidden) saveDraft({ ...content, ownTexts: listOwnTexts() });
-}
-
-/** Returns why a text must stay out of the address, or undefined if it may be shared. */
-function findObstacleToLink(text: string, hasSecret: boolean): string | undefined {
-  if (hasSecret)
-    return (
-      "You can't create a link to this text, because it contains a password. Use `env NAME` or `secret NAME` " +
-      "instead."
-    );
-  return isLinkable(text)
-    ? undefined
-    : "You can't create a link to this text, because it isn't a cluster file, or it includes YAML that may " +
-        "contain passwords.";
-}
-
-/** Puts the text into the address, even if it has errors, or else says why the page has no link to it. */
-async function keepLink(obstacle: string | undefined): Promise<void> {
-  find<HTMLButtonElement>("#link").disabled = obstacle !== undefined;
-  unlinked.hidden = obstacle === undefined;
-  unlinked.replaceChildren(...inline(obstacle ?? ""));
-  link = new URL(obstacle ? "" : await encodeLink(currentContent()), location.href).href;
-
-  keepDraft();
-  if (!damage.hidden) return;
-  save(() => {
-    history.replaceState(null, "", link);
-    keepDraft();
+  saveDraft({
+    ...content,
+    ownTexts: listOwnTexts(),
+    facts: Object.fromEntries(fields.map(({ name, value }) => [name, value])),
   });
+  void update();
+}
+
+function selectTarget(name: string): void {
+  (targets.elements.namedItem("target") as RadioNodeList).value = name;
+}
+
+/** Switches to a target of the pasted cluster file, unless the file is also written for the selected one. */
+async function selectOwnTarget(text: string): Promise<void> {
+  await targetsShown;
+  const own = await ask("ownTargets", text);
+  const [first] = own;
+  if (first === undefined || own.includes(currentContent().target)) return;
+
+  selectTarget(first);
+  change();
 }
 
 function showTargets(found: readonly { name: string; summary: string }[]): void {
@@ -209,25 +204,28 @@ function showClusters(found: readonly string[]): string {
 }
 
 /** Makes the button say "Copied" for a moment. */
-function onCopy(selector: string, run: () => Promise<void>): void {
-  const button = find(selector);
-  const { textContent } = button;
-  button.onclick = async () => {
-    await run();
-    button.textContent = "Copied";
-    setTimeout(() => {
-      button.textContent = textContent;
-    }, 1500);
-  };
+function showCopied(button: HTMLElement, label: string): void {
+  button.textContent = "Copied";
+  setTimeout(() => {
+    if (button.textContent === "Copied") button.textContent = label;
+  }, 1500);
 }
 
-onCopy("#copy", copyFile);
-onCopy("#link", () => copy(link));
-targets.onchange = update;
-facts.oninput = update;
+find("#copy").onclick = async () => {
+  await copyFile();
+  showCopied(find("#copy"), "Copy");
+};
+find("#link").onclick = async () => {
+  const link = requestLink();
+  if (link === undefined) return;
+  await copy(link);
+  showCopied(find("#link"), "Copy link");
+};
+targets.onchange = change;
+facts.oninput = change;
 clusters.onchange = () => {
   chosenCluster = clusters.value;
-  void update();
+  change();
 };
 
 showInMenu(String(view.state.doc));
@@ -236,7 +234,7 @@ onMenuChoice(({ text, target }) => {
   chosenCluster = undefined;
   output.ariaBusy = "true";
   offerFiles(false);
-  if (target !== undefined) (targets.elements.namedItem("target") as RadioNodeList).value = target;
+  if (target !== undefined) selectTarget(target);
   void replaceText(view, text);
 });
 

@@ -12,13 +12,19 @@ const content = find("#text");
 
 let shown: readonly ShownFile[] = [];
 let folder = "";
+let shownFormat = "";
 
-/** Shows new files. `files` is empty if the program has errors: the last files then stay visible. */
-export function showFiles(files: readonly ShownFile[], name: string): void {
+/**
+ * Shows new files. `files` is empty if the program has errors. The last files then stay visible, unless they are in
+ * another format.
+ */
+export function showFiles(files: readonly ShownFile[], name: string, format: string): void {
   const isOutdated = files.length === 0;
   find("#output").classList.toggle("outdated", isOutdated);
   offerFiles(!isOutdated);
-  if (isOutdated) return;
+  if (isOutdated && format === shownFormat) return;
+
+  shownFormat = format;
   const value = choice.selectedIndex > 0 ? choice.value : undefined;
   [shown, folder] = [files, name];
   choice.replaceChildren(...files.map(({ path }) => element("option", {}, path)));

@@ -1,4 +1,4 @@
-/** Tells programs from YAML. YAML may hold passwords, so any doubt keeps a text out of the page's link. */
+/** Tells programs from YAML. YAML may hold passwords, so in any doubt the page asks before it makes a link. */
 
 /** The text with empty strings and without the comments of programs. */
 function skeleton(text: string): string {
@@ -23,6 +23,12 @@ export function isYamlFile(text: string): boolean {
   const bare = text.replace(/(?<!\S)#.*/g, "");
   const hasNestedKeys = /^( *)[\w.-]+:(?:\s*\n\1[ -]| *\{)/m.test(bare);
   return isPastedYaml(text) && (hasNestedKeys || /^\s*\{\s*"/.test(bare));
+}
+
+/** Whether the text has a whole cluster, and not just some statements. */
+export function isClusterFile(text: string): boolean {
+  const bare = skeleton(text).replace(hashComment, "");
+  return programStart.test(bare) && bare.trimEnd().endsWith(">");
 }
 
 /** Whether the text is a cluster file into which no YAML was pasted. */

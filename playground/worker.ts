@@ -73,6 +73,14 @@ const answers = {
     }));
   },
 
+  /** The targets for which the clusters of a program have a block. */
+  ownTargets: (text: string) =>
+    withLateModules(() =>
+      new Program(() => noFile, []).ask({ name: file.name, text }, ({ resolved }) =>
+        resolved.flatMap(({ deployment }) => Object.keys(deployment.targets)),
+      ),
+    ),
+
   /** The readers are loaded only when somebody pastes YAML. */
   async yaml(text: string, facts: Facts) {
     const { previewYaml } = await import("../src/editor/pasted.ts");

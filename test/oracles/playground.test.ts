@@ -7,7 +7,7 @@ import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { examples } from "../../playground/examples.ts";
-import { encodeLink } from "../../playground/link.ts";
+import { decodeLink, encodeLink } from "../../playground/link.ts";
 import { build } from "../../src/index.ts";
 import { findBrowser, startBrowser } from "./browser.ts";
 import { lastLines, oracleFolder, run, withOracle } from "./support.ts";
@@ -139,8 +139,7 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
     await page.getByLabel("Example").selectOption({ index: 0 });
     await page.getByText("Kubernetes", { exact: true }).click();
     await page.getByLabel("File", { exact: true }).selectOption("service-attu.yaml");
-    await page.getByRole("button", { name: "Copy link" }).click();
-    const other = await open(String(await clipboard(page)));
+    const other = await open(await copyLink(page));
     const files = await filesOf(examples[0].text, "k8s");
     const shown = await other.getByLabel("File", { exact: true }).locator("option").allInnerTexts();
     expect(shown).toEqual(files.map(({ path }) => path));
@@ -170,6 +169,7 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
   ])("a reload keeps %j", { timeout: 120_000 }, async (text) => {
     const page = await open();
     await enter(page, text);
+    await page.waitForURL(address);
     await page.reload();
     await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
   });
@@ -191,15 +191,72 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
     expect(await textOf(page)).toMatch(/, etcd\nquerynode/);
   }, 120_000);
 
-  test("a password stays out of the address, the page says why, and a reload keeps it", async () => {
+  async function copyLink(page: Page): Promise<string> {
+    await page.getByRole("button", { name: /^Copy link/ }).click();
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    return String(await clipboard(page));
+  }
+
+  async function paste(page: Page, text: string): Promise<void> {
+    await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), text);
+    await page.locator(".cm-content").press("Control+v");
+  }
+
+  test("typing never puts the text into the address", async () => {
+    const page = await open();
+    await enter(page, 'cluster a standalone < storage minio { credentials "admin" "made-up" } >');
+    await page.locator("#output.outdated").waitFor();
+    await page.waitForTimeout(1000);
+    expect(page.url()).toBe(address);
+  }, 120_000);
+
+  test("a link to a text with a password takes a second click", async () => {
     const page = await open();
     const text = 'cluster a standalone < authorization on { root "made-up-password" } >';
     await enter(page, text);
-    await page.waitForURL(address);
-    expect(await page.getByRole("button", { name: "Copy link" }).isDisabled()).toBe(true);
-    expect(await page.locator("#unlinked").innerText()).toContain("password");
-    await page.reload();
+    await page.evaluate("navigator.clipboard.writeText('')");
+    await page.getByRole("button", { name: "Copy link" }).click();
+    expect(await page.locator("#caution").innerText()).toContain("password");
+    expect(await clipboard(page)).toBe("");
+    expect(await decodeLink(new URL(await copyLink(page)).hash)).toMatchObject({ text });
+    expect(page.url()).toBe(address);
+  }, 120_000);
+
+  test("the visitor's text survives a visit to another page, and a link in the same tab", async () => {
+    const page = await open();
+    const text = "cluster mine standalone < >";
+    await enter(page, text);
+    await page.goto(`${address}style.css`);
+    await page.goto(address);
     await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
+
+    const other = "cluster other standalone < >";
+    await page.goto(address + (await encodeLink({ text: other, target: "compose" })));
+    await page.locator(".cm-line", { hasText: other }).waitFor();
+    await page.getByLabel("Example").selectOption("Your text");
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
+  }, 120_000);
+
+  test("a pasted file replaces an untouched example, and selects its own target", async () => {
+    const page = await open();
+    const text = "cluster mine standalone < milvus 2.6.27; target helm { namespace shop } >";
+    await paste(page, text);
+    await page.locator("#targets input[value=helm]:checked").waitFor({ state: "attached" });
+    expect(await textOf(page)).toBe(text);
+
+    await page.getByLabel("Example").selectOption("Import Helm values");
+    await page.locator(".cm-line", { hasText: "queryNode" }).waitFor();
+    const values = "cluster:\n  enabled: false";
+    await paste(page, values);
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(values);
+  }, 120_000);
+
+  test("a text with an error shows no old file under another target", async () => {
+    const page = await open();
+    await enter(page, "cluster a distributed < querynod >");
+    await page.locator("#output.outdated").waitFor();
+    await page.locator("#targets label", { hasText: "Helm" }).click();
+    await expect.poll(() => page.locator("#text").textContent(), { timeout: 60_000 }).toBe("");
   }, 120_000);
 
   test("an error is in view above the warnings, and links to its page", async () => {
@@ -234,8 +291,8 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
       "cluster dev standalone < milvus 2.6.27 >\ncluster prod distributed < milvus 2.6.27 >";
     const page = await open(address + (await encodeLink({ text, target: "compose" })));
     await page.locator("#clusters").selectOption("prod");
-    await page.waitForURL(/cluster=prod/);
-    expect(await (await open(page.url())).locator("#clusters").inputValue()).toBe("prod");
+    const other = await open(await copyLink(page));
+    expect(await other.locator("#clusters").inputValue()).toBe("prod");
   }, 120_000);
 
   test.each(["worker.js", "main.js"])(
@@ -267,9 +324,8 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
       .toBe("etcd(3)");
   }, 120_000);
 
-  test("pasted YAML gets findings, a picture and a program, and stays out of the link", async () => {
+  test("pasted YAML gets findings, a picture and a program, and a reload keeps its options", async () => {
     const page = await open();
-    await page.waitForURL(/#.*program=/);
     const yaml = `services:
   milvus:
     image: milvusdb/milvus:v2.5.27
@@ -280,8 +336,7 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
 volumes:
   data:
 `;
-    await page.evaluate((text) => navigator.clipboard.writeText(text), yaml);
-    await page.locator(".cm-content").press("Control+v");
+    await paste(page, yaml);
     await page
       .locator("#problems li", { hasText: "metrics port of" })
       .getByText("line 6")
@@ -290,8 +345,9 @@ volumes:
     await page.locator("#text", { hasText: "--project" }).waitFor();
     await page.getByLabel("--project").fill("shop");
     await page.locator("#text", { hasText: "cluster shop standalone" }).waitFor();
-    await page.waitForURL(address);
-    expect(await page.getByRole("button", { name: "Copy link" }).isDisabled()).toBe(true);
+    expect(page.url()).toBe(address);
+    await page.reload();
+    await page.locator("#text", { hasText: "cluster shop standalone" }).waitFor();
   }, 120_000);
 
   test("the example for Helm selects its target", async () => {
