@@ -146,7 +146,13 @@ export function format(source: SourceFile): {
   readonly diagnostics: readonly Diagnostic[];
 } {
   const { document, diagnostics } = parse(source);
-  return { text: hasErrors(diagnostics) ? undefined : print(document), diagnostics };
+  const text = hasErrors(diagnostics) ? undefined : withMarkOf(source, print(document));
+  return { text, diagnostics };
+}
+
+/** Gives an edited text the byte order mark of the caller's file back. */
+function withMarkOf(original: SourceFile, edited: string): string {
+  return original.text.startsWith("\ufeff") ? `\ufeff${edited}` : edited;
 }
 
 /**
@@ -220,7 +226,12 @@ export async function fix(
   });
   return {
     ...fixed,
-    sources: sources.map((source) => fixed.sources[programs.indexOf(source)] ?? source),
+    sources: inputs.map((input, index) => {
+      const source = sources[index] as SourceFile;
+      const edited = fixed.sources[programs.indexOf(source)] ?? source;
+      if (edited === source) return input;
+      return input === source ? edited : { ...edited, text: withMarkOf(input, edited.text) };
+    }),
     diagnostics: [...fixed.diagnostics, ...(await checkYaml(sources, options))],
   };
 }

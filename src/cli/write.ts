@@ -1,7 +1,8 @@
 /** Writes files atomically, by renaming temporary files. Even a killed process leaves no half-written file. */
 
 import { type Host, HostError } from "../base/host/host.ts";
-import { contentOf } from "../review/repository/files/sources.ts";
+import { encodeText } from "../base/text/decode.ts";
+import { byteOrderMarkOf, contentOf } from "../review/repository/files/sources.ts";
 
 export interface FileWrite {
   readonly path: string;
@@ -9,8 +10,15 @@ export interface FileWrite {
   readonly before: string | undefined;
   /** Undefined to remove the file. */
   readonly after: string | undefined;
+  /** The file whose encoding and byte order mark to keep, for an edit or a copy of it. The default is plain UTF-8. */
+  readonly encodedLike?: string | undefined;
   /** Only the owner may read it. */
   readonly isPrivate?: boolean;
+}
+
+/** Returns the write for an edit of the user's file, which changes no byte outside the edited text. */
+export function asEdit(change: FileWrite): FileWrite {
+  return { ...change, encodedLike: change.path };
 }
 
 /** Writes all temporary files before the first rename, so that a full disk changes no file. */
@@ -18,9 +26,12 @@ export function writeAll(host: Host, changes: readonly FileWrite[]): void {
   const temporaries = new Map<FileWrite, string>();
   const changed: string[] = [];
   try {
-    for (const change of changes)
-      if (change.after !== undefined)
-        temporaries.set(change, host.writeTemporary(change.path, change.after, change.isPrivate));
+    for (const change of changes) {
+      const { path, after, encodedLike, isPrivate } = change;
+      if (after === undefined) continue;
+      const mark = encodedLike === undefined ? undefined : byteOrderMarkOf(host, encodedLike);
+      temporaries.set(change, host.writeTemporary(path, encodeText(after, mark), isPrivate));
+    }
     for (const change of changes) {
       const now = contentOf(host, change.path);
       // Finding the new text already on disk is not a conflict: another run may have written it.

@@ -22,13 +22,17 @@ describe.each([
 ])("in %s", (_, operands, options) => {
   const check = (...flags) => milvusc(["check", ...operands, ...flags], { files, ...options });
 
-  test("minor findings get one line for each message", async () => {
+  test("minor findings share one line", async () => {
     const ran = await check();
     expect(inFull(ran)).toEqual(["unmounted-data", "unavailable-image", "exposed-metrics"]);
-    expect(ran.errors.match(/^warning\[unordered-start\].*/gm)).toEqual([
-      expect.stringMatching(/\(2 .*a\/compose\.yaml.*b\/compose\.yaml\)/),
+    expect(ran.errors.match(/.*unordered-start.*/g)).toEqual([
+      expect.stringMatching(/^2 minor findings .*--verbose/),
     ]);
-    expect(ran.errors).toContain("--verbose");
+    expect(ran.errors).toMatch(/^warning\[missing-restart-policy\].*\n.*help/m);
+  });
+
+  test("--as production folds nothing", async () => {
+    expect((await check("--as", "production")).errors).toMatch(/^warning\[unordered-start\]/m);
   });
 
   test.each(["--verbose", "--strict"])("%s shows them in full", async (flag) => {
@@ -72,9 +76,44 @@ test.each([
   },
 );
 
-test("a named file shows all findings in full", async () => {
-  expect(inFull(await milvusc(["check", "a/compose.yaml"], { files }))).toContain(
-    "unordered-start",
+test("a named file shows all findings in full, except the minor ones", async () => {
+  const shown = inFull(await milvusc(["check", "a/compose.yaml"], { files }));
+  expect(shown).toContain("missing-restart-policy");
+  expect(shown).not.toContain("unordered-start");
+});
+
+const shownCodes = async (files) =>
+  (await milvusc(["check", "."], { files })).errors.match(/(?<=^\w+\[)[\w-]+/gm) ?? [];
+
+test.each(["tests/compose.yaml", "compose.dev.yaml"])(
+  "%s does without a restart policy, but shows what loses or exposes data",
+  async (name) => {
+    expect(await shownCodes({ [name]: mixed })).toEqual([
+      "unmounted-data",
+      "unavailable-image",
+      "exposed-metrics",
+    ]);
+  },
+);
+
+test.each([
+  ["service_started", []],
+  ["service_healthy", ["short-start-period"]],
+])("a short start period, with a client that waits for %s, shows %j", async (condition, codes) => {
+  const health =
+    'healthcheck: { test: [CMD, curl, -f, "http://localhost:9091/healthz"], interval: 1s, retries: 2 }';
+  const client = `services:\n  app: { image: "app:1", depends_on: { standalone: { condition: ${condition} } } }\n`;
+  const text = yamlOf({ standalone: health }).replace("services:\n", client);
+  expect(await shownCodes({ "compose.yaml": text })).toEqual(codes);
+});
+
+test.each([
+  [false, false],
+  [true, true],
+])("`standalone.enabled` beside `cluster.enabled: %s` is shown: %s", async (isCluster, isShown) => {
+  const text = `image: { all: { tag: v2.6.27 } }\ncluster: { enabled: ${isCluster} }\nstandalone: { enabled: true }\n`;
+  expect((await shownCodes({ "milvus/values.yaml": text })).includes("unknown-chart-key")).toBe(
+    isShown,
   );
 });
 

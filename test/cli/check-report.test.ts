@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { codesByStake } from "../../src/base/diagnostics/render/order.ts";
 import { values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
-import { harmlessCodes } from "../../src/review/check/minor.ts";
+import { alwaysMinor, minorIfShortLived } from "../../src/review/check/minor.ts";
 import { allCodes } from "../../src/review/codes.ts";
 import { milvusc } from "../support/command-line.ts";
 import { linesWith } from "../support/printed.ts";
@@ -18,6 +18,7 @@ const program = (body: string, version = "2.6.27"): Files => ({
 });
 
 test("the listed codes exist, and no harmless one has anything at stake", () => {
+  const harmlessCodes = [...alwaysMinor, ...minorIfShortLived];
   const atStake: readonly string[] = Object.values(codesByStake).flat();
   expect(allCodes().map(({ code }) => code)).toEqual(
     expect.arrayContaining([...atStake, ...harmlessCodes]),

@@ -249,7 +249,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 900_000);
 
   test("the hooks pass a README at once, and find a note that is an input, and a program in a subfolder", async () => {
-    const [recipe] = await recipesWith("id: milvusc-check-yaml");
+    const [recipe] = await recipesWith("repos:", "README.md");
     const { folder, shell } = await starter("notes");
     const config = `${recipe}      - id: milvusc-build\n`;
     writeFileSync(join(folder, ".pre-commit-config.yaml"), config);
@@ -270,12 +270,12 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     expect(text).toMatch(/^milvusc diff\.+Failed$/m);
   }, 900_000);
 
-  test("a team's year with the manual's program and the README's hooks, through each way in", async ({
+  test("a team's year with the manual's program and hooks, through each way in", async ({
     task,
   }) => {
     const environments = "docs/configure/environments.md";
     const [program] = await recipesWith("extends base", environments);
-    const [hooks] = await recipesWith("repos:", "README.md");
+    const [hooks] = await recipesWith("id: milvusc-fmt");
     const [forCi] = await recipesWith("--from-ref");
     const [, ignored] = /add `(.+)` to `\.gitignore`/.exec(
       readFileSync(join(root, "docs/configure/repository.md"), "utf8"),

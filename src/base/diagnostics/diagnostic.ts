@@ -63,6 +63,8 @@ export interface Diagnostic {
   readonly caution?: string | undefined;
   /** Of a note that only informs. People see it only with `check --verbose`. */
   readonly asksNothing?: boolean | undefined;
+  /** Of advice that the files can do without. The short report of `check` only counts it. */
+  readonly isMinor?: boolean | undefined;
   /** Of `doctor`: the evidence line by line, and the commands that `help` refers to. */
   readonly seen?: readonly string[] | undefined;
   readonly commands?: readonly string[] | undefined;

@@ -57,6 +57,31 @@ export function readObject(host: Host, commit: string, name: string, folder = ho
   return nothing;
 }
 
+/**
+ * Returns the files with these object ids, read by one process. A file that is missing or isn't UTF-8 ends the list,
+ * because Git counts in bytes and the output is already text. `readObject` can read the rest.
+ */
+export function readBlobs(host: Host, ids: readonly string[]): ReadonlyMap<string, GitObject> {
+  const input = ids.map((id) => `${id}\n`).join("");
+  const answer = new TextEncoder().encode(askGit(host, ["cat-file", "--batch"], { input }));
+  const textOf = (start: number, end: number) =>
+    new TextDecoder().decode(answer.subarray(start, end));
+
+  const blobs = new Map<string, GitObject>();
+  for (let at = 0; at < answer.length;) {
+    const start = answer.indexOf(lineFeed, at) + 1;
+    const [, id, size] = /^(\w+) blob (\d+)\n$/.exec(textOf(at, start)) ?? [];
+    const text = textOf(start, start + Number(size));
+    if (id === undefined || text.includes("\ufffd")) break;
+
+    blobs.set(id, { kind: "file", id, text });
+    at = start + Number(size) + 1;
+  }
+  return blobs;
+}
+
+const lineFeed = 0x0a;
+
 /** Returns the outermost repository below `top` that contains the path. */
 function findNestedRepository(host: Host, top: string, path: string): string | undefined {
   const nearest = repositoryOf(host, host.paths.dirname(path));

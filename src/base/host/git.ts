@@ -1,7 +1,7 @@
 /** Reads the files of a Git commit, and finds the commit to compare with. */
 import { changesSince } from "./git-changes.ts";
 import { askGit, askGitIfPresent, literally, recordsIn, withoutMonitor } from "./git-command.ts";
-import { type GitObject, lostObject, readObject } from "./git-objects.ts";
+import { type GitObject, lostObject, readBlobs, readObject } from "./git-objects.ts";
 import type { Commit, EntryKind, Host, ListedCommit, Reading } from "./host.ts";
 import { GitError } from "./host.ts";
 import { isInside, repositoryOf } from "./paths.ts";
@@ -142,9 +142,12 @@ export function withoutOuterLinks(host: Host, path: string): string {
 }
 
 /** Reads single files from the commit `ref`, each with a process of its own. */
-export function createGitHost(host: Host, ref: string): GitHost {
+export function createGitHost(
+  host: Host,
+  ref: string,
+  objects = new Map<string, GitObject>(),
+): GitHost {
   const commit = requireCommit(host, ref);
-  const objects = new Map<string, GitObject>();
   const objectAt = (path: string): GitObject => {
     const name = gitPathOf(host, path);
     const object = objects.get(name) ?? readObject(host, commit, name);
@@ -260,15 +263,18 @@ const kindsByMode: Readonly<Record<string, EntryKind>> = {
  * and reads from the disk what has not changed since.
  */
 export function createGitTree(host: Host, ref: string): GitHost & ListedCommit {
-  const git = createGitHost(host, ref);
+  const objects = new Map<string, GitObject>();
+  const git = createGitHost(host, ref, objects);
   const { basename, dirname, resolve } = host.paths;
   const top = ask(host, "rev-parse", "--show-cdup") || ".";
   const listed = askGit(host, ["ls-tree", "-rtz", "--full-tree", git.id]);
   const kinds = new Map<string, EntryKind>([[resolve(host.cwd, top), "directory"]]);
   const folders = new Map<string, (readonly [string, EntryKind])[]>();
-  for (const [, mode = "", name = ""] of listed.matchAll(/(\d+) [^\t]+\t([^\0]+)\0/g)) {
+  const ids = new Map<string, string>();
+  for (const [, mode = "", id = "", name = ""] of listed.matchAll(/(\d+) \w+ (\w+)\t([^\0]+)\0/g)) {
     const [path, kind] = [resolve(host.cwd, top, name), kindsByMode[mode] ?? "file"];
     kinds.set(path, kind);
+    if (kind === "file" && /\.ya?ml$/.test(name)) ids.set(path, id);
     if (!folders.has(dirname(path))) folders.set(dirname(path), []);
     folders.get(dirname(path))?.push([basename(path), kind]);
   }
@@ -277,6 +283,17 @@ export function createGitTree(host: Host, ref: string): GitHost & ListedCommit {
     .filter(({ state }) => state !== "added")
     .map(({ id }) => gitPathOf(host, resolve(host.cwd, top, id)));
   const changed = new Set(changedPaths.map((path) => resolve(host.cwd, path)));
+  // A search reads every YAML file, and starting Git for each one would take longer than checking it.
+  const unread = changedPaths.filter((path) => ids.has(resolve(host.cwd, path)));
+  const readAhead = (): void => {
+    const paths = unread.splice(0);
+    const idOf = (path: string) => ids.get(resolve(host.cwd, path)) ?? "";
+    const blobs = paths.length > 1 ? readBlobs(host, paths.map(idOf)) : undefined;
+    for (const path of paths) {
+      const blob = blobs?.get(idOf(path));
+      if (blob) objects.set(path, blob);
+    }
+  };
   const isAtOrBelow = (kind: EntryKind, path: string): boolean =>
     kinds.get(path) === kind || (dirname(path) !== path && isAtOrBelow(kind, dirname(path)));
   // The listing ends at links and submodules, so Git is asked for each path behind one.
@@ -309,6 +326,7 @@ export function createGitTree(host: Host, ref: string): GitHost & ListedCommit {
       if (unchanged && unchanged.kind !== "failed") return unchanged;
       const isNowhere = kindOf(path) === "nothing" && host.kindOf(path) === "nothing";
       if (isNowhere && !isUnlisted(path)) return host.read(path);
+      if (ids.has(full)) readAhead();
       if (kindOf(path) === "file" && git.kindOf(path) !== "file")
         throw lostObject(gitPathOf(host, path));
       return git.read(path);

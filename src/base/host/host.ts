@@ -1,8 +1,10 @@
 /** The interface through which the CLI accesses files, the terminal, Git and the clock. */
 
+import type { ByteOrderMark } from "../text/decode.ts";
+
 /** The result of reading a file. Failures are returned, not thrown, because a misspelled name is to be expected. */
 export type Reading =
-  | { readonly kind: "text"; readonly text: string; readonly byteOrderMark?: "utf-8" | "utf-16" }
+  | { readonly kind: "text"; readonly text: string; readonly byteOrderMark?: ByteOrderMark }
   /** Not UTF-8. `text` has replacement characters, and `offset` is the position of the first invalid byte in it. */
   | { readonly kind: "binary"; readonly text: string; readonly offset: number }
   /** Larger than the limit. The file has at least `bytes` bytes. */
@@ -176,7 +178,7 @@ export interface Host extends Files {
    * and permissions of the file at `path`, if any. Creates missing folders. Only its owner may read a private file.
    * Removes the temporary files that a killed run has left in the folder.
    */
-  writeTemporary(path: string, text: string, isPrivate?: boolean): string;
+  writeTemporary(path: string, content: string | Uint8Array, isPrivate?: boolean): string;
   /** Overwrites `to` if it exists. */
   rename(from: string, to: string): void;
   removeFile(path: string): void;

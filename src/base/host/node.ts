@@ -254,7 +254,7 @@ function kindOf(status: () => Stats | Dirent | undefined): EntryKind {
   }
 }
 
-function writeTemporary(file: string, text: string, isPrivate = false): string {
+function writeTemporary(file: string, content: string | Uint8Array, isPrivate = false): string {
   const folder = path.dirname(file);
   fs.mkdirSync(folder, { recursive: true });
   removeStaleTemporaries(folder);
@@ -267,10 +267,10 @@ function writeTemporary(file: string, text: string, isPrivate = false): string {
   const temporary = path.join(folder, `.milvusc-${unique}.tmp`);
   // The file may hold passwords, and Git does not ignore it, so Ctrl-C must not leave it behind.
   deferSignals();
-  const isScript = text.startsWith("#!");
+  const isScript = typeof content === "string" && content.startsWith("#!");
   const mode = isPrivate ? 0o600 : (old?.mode ?? (isScript ? 0o777 : 0o666));
   try {
-    fs.writeFileSync(temporary, text, { flag: "wx", flush: true, mode });
+    fs.writeFileSync(temporary, content, { flag: "wx", flush: true, mode });
     if (isPrivate) givePrivateFile(temporary, old);
     else if (old !== undefined) keepOwnerAndMode(temporary, old);
     // Whatever the umask is: a container may run the script as another user. Scripts hold no secrets.

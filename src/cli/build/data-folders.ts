@@ -8,7 +8,7 @@ import { findLine, patternOf, withPatterns } from "../../compiler/project/gitign
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf, isInside, topOf } from "../../review/repository/files/sources.ts";
-import { writeAll } from "../write.ts";
+import { asEdit, writeAll } from "../write.ts";
 
 /** How messages and the .gitignore name some paths. */
 interface Subject {
@@ -112,7 +112,7 @@ function tryAppend(
 
   const after = withPatterns(before, patterns, comment);
   try {
-    if (after !== undefined) writeAll(host, [{ path, before, after }]);
+    if (after !== undefined) writeAll(host, [asEdit({ path, before, after })]);
     return true;
   } catch (error) {
     if (error instanceof HostError) return false;

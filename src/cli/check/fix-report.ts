@@ -2,12 +2,12 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
-import type { Host } from "../../base/host/host.ts";
+import { type Host, UsageError } from "../../base/host/host.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { patchForGit } from "../../base/text/unified-diff.ts";
 import type { FixedYaml, Restart } from "../../review/fix/fix.ts";
 import type { LeftImage } from "../../review/fix/left-images.ts";
-import { isInside, topOf } from "../../review/repository/files/sources.ts";
+import { byteOrderMarkOf, isInside, topOf } from "../../review/repository/files/sources.ts";
 import type { FileWrite } from "../write.ts";
 
 /** Returns a line for each fix and each reason against one, file by file. Then come restarts and withdrawn images. */
@@ -76,7 +76,16 @@ export function renderPatch(host: Host, writes: readonly FileWrite[]): string {
 
   const patches = writes.map(({ path, before = "", after = "" }) => {
     const top = isInside(host, path, here) ? here : topOf(host, paths.dirname(path), undefined);
-    return patchForGit(before, after, paths.relative(top, path).replaceAll("\\", "/"));
+    const name = paths.relative(top, path).replaceAll("\\", "/");
+
+    const encoding = byteOrderMarkOf(host, path);
+    if (encoding?.startsWith("utf-16"))
+      throw new UsageError(
+        `${name} is encoded as UTF-16, and Git can't apply a patch to such a file`,
+        "Save the file as UTF-8, or leave out --diff to fix it in place.",
+      );
+    const mark = encoding ? "\ufeff" : "";
+    return patchForGit(mark + before, mark + after, name);
   });
   return patches.join("");
 }

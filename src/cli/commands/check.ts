@@ -46,7 +46,7 @@ import {
   versionOption,
 } from "../compiler.ts";
 import { declaredClusters, selectByName } from "../selection.ts";
-import { type FileWrite, writeAll } from "../write.ts";
+import { asEdit, type FileWrite, writeAll } from "../write.ts";
 
 export const check: Command = {
   name: "check",
@@ -100,7 +100,7 @@ export const check: Command = {
       name: "against",
       value: "REV",
       summary:
-        "hide warnings that already exist in this Git commit and only count them, unless they make the check fail",
+        "only show and fail on findings that this Git commit doesn't have yet, and count the others",
     },
     {
       name: "related",
@@ -110,7 +110,7 @@ export const check: Command = {
     { name: "all", summary: "also check YAML deployments in folders that have cluster files" },
     {
       name: "verbose",
-      summary: "show every finding in full, including notes that need no action",
+      summary: "show every finding in full, including minor advice and notes that need no action",
     },
     { name: "no-render", summary: "never run kustomize or helm to render an overlay or a chart" },
     {
@@ -158,7 +158,7 @@ async function checkFiles(typed: Call): Promise<number> {
   const unwritten = new Map<string, FileWrite>();
   const write: Write = (changes) => {
     if (call.has("diff")) for (const change of changes) unwritten.set(change.path, change);
-    else writeAll(call.host, changes);
+    else writeAll(call.host, changes.map(asEdit));
   };
 
   const outcome = await runCheck(call, hasNamedPaths, write);
@@ -228,6 +228,7 @@ async function runCheck(
     isRelated: call.has("related"),
     hasNamedPaths,
     isTracked: call.has("tracked"),
+    fixes: ["fix", "fix-yaml", "diff"].some((name) => call.has(name)),
     compile,
     compileOld: (files, sources) => compileOnly(call, files, sources),
   });

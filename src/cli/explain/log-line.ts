@@ -51,7 +51,11 @@ function explainServerLine(words: string): string | undefined {
     ...signatures.filter(({ text }) => isInLine(text)),
     ...symptoms.flatMap(listTexts).filter(({ text }) => toPattern(text).test(words)),
   ];
-  const matches = byText.length > 0 ? byText : matchExitCode(words, symptoms);
+  // An exit code says more than a state such as CrashLoopBackOff, which only says that something has failed.
+  const ofExitCode = byText.every(({ code }) => code === "unknown-failure")
+    ? matchExitCode(words, symptoms)
+    : [];
+  const matches = ofExitCode.length > 0 ? ofExitCode : byText;
   const specific = matches.filter(
     ({ text }) => !matches.some((other) => other.text !== text && other.text.includes(text)),
   );

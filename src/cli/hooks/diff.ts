@@ -48,6 +48,12 @@ export function briefReport(
 
   if (lines.length > 0) lines.push(`See \`${fullCommand(call)}\``);
 
+  // Most commits change some file that could be an input, such as the manifest of another application.
+  const concernsMilvus =
+    files.some((file) => file.kind || !["unrelated", "not-followed"].includes(file.class)) ||
+    differences.some(({ warnings }) => warnings.some(({ code }) => code === "failed-render"));
+  if (lines.length === 0 && !concernsMilvus) return "";
+
   const gaps = [
     ...omitted.map((path) => `not compared: ${path}`),
     ...[notFollowedClause(files) ?? []].flat(),

@@ -2,7 +2,13 @@
  * Makes a hook look at the commits that pre-commit asks about. Its entry says `--against HEAD`, which is right only for
  * a new commit. For a push, or `--from-ref` and `--to-ref`, pre-commit passes the two ends in variables.
  */
-import { isShallow, mergeBaseOf, requireCommit, shortNameOf } from "../../base/host/git.ts";
+import {
+  hasStagedChanges,
+  isShallow,
+  mergeBaseOf,
+  requireCommit,
+  shortNameOf,
+} from "../../base/host/git.ts";
 import { trackedChanges } from "../../base/host/git-changes.ts";
 import { GitError, type Host } from "../../base/host/host.ts";
 import { type Call, type Command, retyped } from "../command.ts";
@@ -19,19 +25,30 @@ export async function runAsHook(command: Command, call: Call): Promise<number> {
   const isAgainstHead = call.value("against") === "HEAD";
   const isBuildCheck = command.name === "build" && call.has("check");
   const range = isAgainstHead || isBuildCheck ? findRange(host) : undefined;
-  if (range === undefined) return await command.run(call);
+  // Without a commit to judge, every finding would count as old, and `check` could never fail.
+  const checksAll = command.name === "check" && isAgainstHead && !judgesCommits(host, range);
+  const baseline = checksAll ? ["against"] : [];
+  if (range === undefined) return await command.run(retyped(call, { omitted: baseline }));
 
   const options = isAgainstHead && range.base ? { against: shortNameOf(host, range.base) } : {};
   const differing = trackedChanges(host, range.tip).filter(({ kind }) => kind !== "submodule");
-  if (differing.length === 0) return await command.run(retyped(call, { options }));
+  if (differing.length === 0)
+    return await command.run(retyped(call, { options, omitted: baseline }));
 
   // pre-commit names the changed files that the working tree has, which are not those of the other commit.
   const { inCheckoutOf } = await import("../../base/host/git-checkout.ts");
   return await inCheckoutOf(host, range.tip, async (checkout) => {
     const operands = call.has("related") ? listChanged(checkout, range) : call.operands;
-    const omitted = ["fix", "fix-yaml", "unsafe-fixes"];
+    const omitted = [...baseline, "fix", "fix-yaml", "unsafe-fixes"];
     return await command.run(retyped({ ...call, host: checkout }, { operands, options, omitted }));
   });
+}
+
+/** False for `--all-files` without staged changes, and for a push of the whole history. */
+function judgesCommits(host: Host, range: Range | undefined): boolean {
+  if (range !== undefined) return range.base !== undefined;
+  // Git sets this variable for the hooks of a commit, even if it only gets a new message.
+  return host.variable("GIT_INDEX_FILE") !== undefined || hasStagedChanges(host);
 }
 
 /** Returns undefined for a commit, and for `--all-files` and `--files`. Throws if the clone lacks the base. */

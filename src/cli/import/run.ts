@@ -171,9 +171,16 @@ function writeWithoutLeftovers(host: Host, writes: readonly FileWrite[]): void {
 
 /** If the owner's file is a link, the link stays. */
 function writeOf(host: Host, folder: string, file: EditedFile): FileWrite {
-  const { text, replaces, isPrivate = false } = file;
+  const { text, replaces, copyOf, isPrivate = false } = file;
   const path = host.paths.join(folder, file.path);
-  return { path: host.realPath(path) ?? path, before: replaces, after: text, isPrivate };
+  const original = replaces === undefined ? copyOf : file.path;
+  return {
+    path: host.realPath(path) ?? path,
+    before: replaces,
+    after: text,
+    encodedLike: original && host.paths.join(folder, original),
+    isPrivate,
+  };
 }
 
 async function printReport(

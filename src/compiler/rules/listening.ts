@@ -76,7 +76,7 @@ function portsOf(view: View, workload: Workload): Listening | undefined {
   }
 }
 
-function milvusPorts(view: View, role: Workload): Listening {
+export function milvusPorts(view: View, role: Workload): Listening {
   const settings = view.roleSettings?.get(role.name) ?? view.settings;
   const ports = (key: string, usual?: number) =>
     portsIn(settings.get(normalizeKey(key))?.value, usual);

@@ -13,7 +13,10 @@ export const objectsOf = once((view: View): readonly YamlNode[] =>
 );
 
 /** Hand-written manifests are read together. An installer's input may have further objects in its folder. */
-export function objectsAround({ view, beside }: LintContext): readonly YamlNode[] {
+export function objectsAround({
+  view,
+  beside,
+}: Pick<LintContext, "view" | "beside">): readonly YamlNode[] {
   const all = view.target === "k8s" ? objectsOf(view) : [...objectsOf(view), ...beside];
   return uniqueBy(all, ({ at }) => `${at.source.name} ${at.start}`);
 }

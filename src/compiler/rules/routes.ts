@@ -27,7 +27,9 @@ export interface Route {
   readonly isGuarded: boolean;
 }
 
-export function routesOf(context: LintContext): readonly Route[] {
+type Surroundings = Pick<LintContext, "view" | "roles" | "beside">;
+
+export function routesOf(context: Surroundings): readonly Route[] {
   const { view, roles } = context;
   if (view.target === "compose") return roles.flatMap(traefikRoutesOf);
   const objects = objectsAround(context);
@@ -93,7 +95,7 @@ const backendsByKind: Readonly<Record<string, (object: YamlNode) => readonly Bac
 export const routeKinds: readonly string[] = Object.keys(backendsByKind);
 
 function routeTo(
-  context: LintContext,
+  context: Surroundings,
   object: YamlNode,
   { service, port, path }: Backend,
 ): readonly Route[] {
@@ -128,7 +130,7 @@ function writtenPort(
 }
 
 function addedPort(
-  context: LintContext,
+  context: Surroundings,
   role: Workload,
   name: string,
   port: string,

@@ -17,6 +17,7 @@ export const syntaxCodes = defineCodes({
     help: "Save the file as UTF-8.",
     messages: {
       bytes: message`this file is not UTF-8 text`,
+      tool: message`this file is encoded as UTF-16, but ${"tool"} needs UTF-8`,
       name: message`skipped this file because its name is not valid UTF-8`,
       folder: message`skipped this folder because its name is not valid UTF-8`,
     },

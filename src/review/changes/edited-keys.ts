@@ -19,8 +19,16 @@ export interface EditedKey extends ValueChange {
   readonly isSingleValue: boolean;
 }
 
+/** The edits by each ending of their paths, such as `level` and `log.level`. A key may have dots in it. */
 const editsBetween = once((before: YamlNode) =>
-  once((after: YamlNode) => compareValues(before.value, after.value)),
+  once((after: YamlNode) =>
+    Map.groupBy(
+      compareValues(before.value, after.value).flatMap((edit) =>
+        listEndings(edit.path).map((ending) => ({ ending, edit })),
+      ),
+      ({ ending }) => ending,
+    ),
+  ),
 );
 
 /** Returns the edit whose path ends most like that of the field. Among equals, the workload's own section wins. */
@@ -29,14 +37,13 @@ export function findEditedKey(
   workload: Workload,
   [before, after]: readonly [View, View],
 ): EditedKey | undefined {
-  const scoreOf = ({ path }: ValueChange): number => {
-    const shared = countSharedEnd(path, field);
-    return shared === 0 ? 0 : 2 * shared + Number(path.includes(workload.name));
-  };
   const edits = editsBetween(before.root)(after.root);
-  const scores = edits.map(scoreOf);
-  const best = scores.reduce((most, score) => Math.max(most, score), 0);
-  const edit = best === 0 ? undefined : edits[scores.indexOf(best)];
+  const closest =
+    listEndings(field)
+      .map((ending) => edits.get(ending))
+      .find(Boolean) ?? [];
+  const { edit } =
+    closest.find(({ edit }) => edit.path.includes(workload.name)) ?? closest[0] ?? {};
   if (edit === undefined) return undefined;
 
   const { path } = edit;
@@ -54,10 +61,8 @@ export function findEditedKey(
   };
 }
 
-/** A definition may have a whole dotted path in one key. */
-function countSharedEnd(one: readonly string[], other: readonly string[]): number {
-  const wordsOf = (path: readonly string[]): string[] => path.join(".").split(".").reverse();
-  const [words, otherWords] = [wordsOf(one), wordsOf(other)];
-  const firstDifference = words.findIndex((word, index) => word !== otherWords[index]);
-  return firstDifference === -1 ? words.length : firstDifference;
+/** Returns the endings of a path, the longest first. */
+function listEndings(path: readonly string[]): readonly string[] {
+  const words = path.join(".").split(".");
+  return words.map((_, start) => words.slice(start).join("."));
 }

@@ -4,8 +4,10 @@
  * This file compares those inputs.
  */
 
-import { productOf } from "../../compiler/catalog/products.ts";
-import { isSame } from "../../compiler/read/fields.ts";
+import { familyOf, productOf } from "../../compiler/catalog/products.ts";
+import { instructionsFor } from "../../compiler/read/dockerfile.ts";
+import { fieldsOf, isSame } from "../../compiler/read/fields.ts";
+import { get } from "../../compiler/read/node.ts";
 import { mountOf } from "../../compiler/read/paths.ts";
 import { currentText, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import {
@@ -47,9 +49,10 @@ function inputsOfUnreadParts(
   reasons: readonly UnreadReason[],
 ): unknown {
   const causes = reasons.flatMap(({ cause }) => cause ?? []);
-  const named = causes.flatMap(({ kind, subject, written }) =>
-    kind === "file" ? subject : stringsWithin(written),
-  );
+  const builds = causes.filter(({ kind, subject }) => kind === "field" && subject === "build");
+  const named = causes
+    .filter((cause) => !builds.includes(cause))
+    .flatMap(({ kind, subject, written }) => (kind === "file" ? subject : stringsWithin(written)));
   const isScripted = ({ name }: Workload) =>
     causes.some(({ kind, subject }) => kind === "script" && subject === name);
   // An unread address may lead to any server in the files, and `volumes_from` to any service that it names.
@@ -60,8 +63,13 @@ function inputsOfUnreadParts(
     const isNeighbour = view.neighbours.includes(one);
     const files = isScripted(one) || isNeighbour ? mountedFiles(one, view, read) : [];
     const script = isScripted(one) ? JSON.stringify([one.command.map(currentText), files]) : "";
+    const mayReadAny = isScripted(one) && hasHiddenScript(one, script, view, read);
     const variables = [...one.variables]
-      .filter(([name]) => mayLocateData(one, name) || script.includes(name))
+      .filter(
+        ([name, { isShared }]) =>
+          script.includes(name) ||
+          (mayLocateData(one, name) && (!isShared || mayReadAny || isForServer(one, name))),
+      )
       .map(([name, { value }]) => [name, withServiceNames(value, view)]);
     const inputs = {
       command: one.command.map(writtenAndResolved),
@@ -88,7 +96,54 @@ function inputsOfUnreadParts(
     workloads: Object.fromEntries(workloads),
     settings: Object.fromEntries(settings),
     files: named.flatMap((path) => [path, `${path}/Dockerfile`].map(read)),
+    builds: builds.map(({ written }) => readBuild(written, read)),
   };
+}
+
+/** Returns the instructions that build a service's image. The other stages of its Dockerfile don't reach it. */
+function readBuild(build: unknown, read: ViewWithFiles["read"]): unknown {
+  const {
+    context = ".",
+    dockerfile = "Dockerfile",
+    target,
+  } = typeof build === "string" ? { context: build } : fieldsOf(build);
+  const text = read(`${context}/${dockerfile}`);
+  return instructionsFor(text ?? "", target === undefined ? undefined : String(target)).map(
+    ({ name, text }) => [name, text],
+  );
+}
+
+/** The other stores take any key of their configuration as a variable. */
+const variablesOfStores = new Map([
+  ["etcd", /^(?:ETCD|BITNAMI)/],
+  ["minio", /^(?:_?MINIO|SILO|BITNAMI)/],
+]);
+
+/** An `env_file` often serves a whole project, so most of its variables are for other services. */
+function isForServer({ product }: Workload, variable: string): boolean {
+  return variablesOfStores.get(familyOf(product) ?? "")?.test(variable) ?? true;
+}
+
+/** Whether a start script may use variables that its text doesn't name, because it runs code that wasn't read. */
+function hasHiddenScript(
+  server: Workload,
+  script: string,
+  view: View,
+  read: ViewWithFiles["read"],
+): boolean {
+  if (get(server.node, "build") || /\b(?:eval|printenv|envsubst)\b|\$\{!/.test(script)) return true;
+
+  // The script of an official image only reads the variables of its product.
+  const isOfImage = (path: string) => /docker-entrypoint\.sh$|^\/opt\/bitnami\//.test(path);
+  const [program = ""] = server.command.map(currentText);
+  const called = [
+    ...(script.match(/[\w./-]+\.(?:sh|bash|py)\b/g) ?? []),
+    ...(/(?:^|\/)(?:(?:ba|a|da)?sh|env|tini|minio|etcd)$/.test(program) ? [] : [program]),
+  ];
+  const isRead = (path: string): boolean =>
+    server.command.some((word) => currentText(word).includes(path)) &&
+    mountedFile(server, path, view, read) !== undefined;
+  return called.some((path) => !isOfImage(path) && !isRead(path));
 }
 
 /**
@@ -127,15 +182,25 @@ function stringsWithin(value: unknown): readonly string[] {
 
 /** What is mounted as a single file, and the files of mounted folders that the command names. */
 function mountedFiles(
-  { mounts, command }: Workload,
-  { others }: View,
+  server: Workload,
+  view: View,
   read: ViewWithFiles["read"],
 ): readonly unknown[] {
+  const { mounts, command } = server;
   const paths = command.flatMap((word) => currentText(word).match(/\/[\w./-]+/g) ?? []);
-  return [...mounts.map(({ path }) => path), ...paths].map((path) => {
-    const { mount, below } = mountOf(mounts, path) ?? {};
-    const source = currentText(mount?.source);
-    if (mount?.kind === "file") return others[source] ?? others.configs;
-    return mount?.kind === "folder" ? read(below ? `${source}/${below}` : source) : undefined;
-  });
+  return [...mounts.map(({ path }) => path), ...paths].map((path) =>
+    mountedFile(server, path, view, read),
+  );
+}
+
+function mountedFile(
+  { mounts }: Workload,
+  path: string,
+  { others }: View,
+  read: ViewWithFiles["read"],
+): unknown {
+  const { mount, below } = mountOf(mounts, path) ?? {};
+  const source = currentText(mount?.source);
+  if (mount?.kind === "file") return others[source] ?? others.configs;
+  return mount?.kind === "folder" ? read(below ? `${source}/${below}` : source) : undefined;
 }

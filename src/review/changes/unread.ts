@@ -7,6 +7,7 @@ import { uniqueBy } from "../../base/text/lists.ts";
 import { isSame } from "../../compiler/read/fields.ts";
 import type { FoundDeployment } from "../../compiler/read/find/found.ts";
 import { itemsAt, nodeOf, textAt, type YamlNode } from "../../compiler/read/node.ts";
+import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { changeOf } from "./compare.ts";
 import { recordingLoader, type Snapshot } from "./files/snapshot.ts";
@@ -144,17 +145,36 @@ function writtenChartVersion([{ found }, view]: readonly [Snapshot, View]): stri
 }
 
 /**
- * Returns the snapshot with the other side's chart, if its own version is a variable. Any other guess would show
- * differences between two charts that may not be there.
+ * Returns the snapshot with the other side's chart, if its own version is a variable, or if only the other side's image
+ * tells which chart to assume. Any other guess would show differences between two charts that may not be there.
  */
 export function withStandInChart(snapshot: Snapshot, other: Snapshot): Snapshot {
   const { found } = snapshot;
+  const assumed = other.found?.view;
+  if (
+    found?.reading &&
+    !found.whole &&
+    isChartOpen(found.view) &&
+    assumed?.isChartAssumed &&
+    !isChartOpen(assumed)
+  ) {
+    const chartLimit = { version: currentText(assumed.chart), isArchived: false };
+    const reading = { ...found.reading, given: { ...found.reading.given, chartLimit } };
+    return { ...snapshot, found: { ...found, reading } };
+  }
+
   const version = other.found?.whole?.given.chart;
   const isVariable = /\$|\{\{/.test(found?.release?.installation?.version ?? "");
   if (!isVariable || !version || found?.whole === undefined) return snapshot;
 
   const given = { ...found.whole.given, chartLimit: { version, isArchived: false } };
   return { ...snapshot, found: { ...found, whole: { ...found.whole, given } } };
+}
+
+/** Whether the values have a tag such as `nightly`, which says nothing about their chart. */
+function isChartOpen(view: View | undefined): boolean {
+  if (!view?.isChartAssumed || view.chartLimit || view.milvus.kind !== "unknown") return false;
+  return !/^v?\d+\.\d+/.test(textAt(view.root, "image", "all", "tag") ?? "0.0");
 }
 
 /** If a tool's file names a range of versions, the views do not show that the chart changes. */

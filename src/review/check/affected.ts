@@ -1,11 +1,15 @@
 /** Tells, before any rule has run, whether a changed file may concern a deployment. */
+import type { Files } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { FoundDeployment } from "../../compiler/read/find/found.ts";
 import { projectsAround } from "../../compiler/read/other-projects.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { objectsBeside } from "../lint/beside.ts";
 import type { LintPlan } from "../lint/lint.ts";
+import { contentOf } from "../repository/files/sources.ts";
 import type { Scope } from "./scope.ts";
+import { chartAbove } from "./unchecked.ts";
+import { isPlainName } from "./unrelated.ts";
 
 /**
  * Returns whether the deployment's reader has used a changed file, or its rules might. A change of an application or of
@@ -38,4 +42,30 @@ export function mayBeAffected(
       [...read, ...(view.included ?? [])].map(({ name }) => name),
     ) || mounted.some((path) => scope.overlaps(view.root.at.source.name, path))
   );
+}
+
+/**
+ * Leaves out the groups of Kubernetes objects if only Compose files and source code have changed. Reading a group is
+ * otherwise the only way to learn which files it uses.
+ */
+export function withoutUnreachable(
+  groups: readonly (readonly SourceFile[])[],
+  { paths }: Scope,
+  host: Files,
+): readonly (readonly SourceFile[])[] {
+  const hasObjects = (text: string): boolean => /^kind:/m.test(text);
+  const isCompose = (path: string): boolean =>
+    /compose[^\\/]*\.ya?ml$/.test(path) && /^services:/m.test(contentOf(host, path) ?? "services:");
+  const names = paths.map((path) => host.paths.basename(path));
+  const isFarFromKubernetes = paths.every(
+    (path) =>
+      isCompose(path) || (isPlainName(host.paths.basename(path)) && !chartAbove(path, host)),
+  );
+  if (!isFarFromKubernetes) return groups;
+
+  const mayUse = ({ text }: SourceFile): boolean =>
+    !hasObjects(text) ||
+    /^kind: *["']?Kustomization/m.test(text) ||
+    names.some((name) => text.includes(name));
+  return groups.filter((group) => group.some(mayUse));
 }

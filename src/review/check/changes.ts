@@ -24,6 +24,8 @@ export interface ChangeOptions {
   readonly isRelated: boolean;
   /** False if the paths are only the default, the current folder. */
   readonly hasNamedPaths: boolean;
+  /** Whether the run also fixes files, whatever the commit changes. */
+  readonly fixes: boolean;
   readonly compile: Compile;
   /** For the files of the commit. It fixes nothing. */
   readonly compileOld: Compile;
@@ -52,8 +54,9 @@ export async function checkChanges(
   const paths = hasNoChangedFile ? [] : named.paths;
 
   const isForCommit = against === "HEAD" && isTracked;
-  if (isForCommit && isRelated && isUnrelatedCommit(named.host, paths))
-    return { diagnostics: [], short: [], units: [], tally: emptyTally() };
+  const changedOperands = isRelated ? paths : [];
+  if (isForCommit && !options.fixes && isUnrelatedCommit(named.host, changedOperands))
+    return nothingToReport();
 
   const host = isTracked ? withTrackedFiles(named.host, named.paths) : named.host;
   const base = against === undefined ? undefined : baseCommitOf(host, against);
@@ -62,7 +65,6 @@ export async function checkChanges(
     ...named,
     host,
     paths,
-    skipsYamlCount: isForCommit && !isRelated && isUnrelatedCommit(named.host),
     mayBeEmpty: isTracked || isRelated,
     annotate: (finding, view) => withYamlSubjects(withBindings(finding, view), view),
   };
@@ -71,26 +73,31 @@ export async function checkChanges(
 
   const first = await checkPaths(request, compile);
   const hasOnlyPrograms = !scope && !request.flags.all && first.tally.programs > 0;
-  if (base === undefined || (hasOnlyPrograms && first.diagnostics.length === 0)) return first;
+  const isClean = first.diagnostics.length === 0 && !first.tally.open;
+  if (base === undefined || (hasOnlyPrograms && isClean)) return first;
 
   // Only now, because `--fix` changes files.
   const commit = createGitTree(host, base);
   const deleted = commit.changedPaths().filter((path) => host.kindOf(path) === "nothing");
   const mayHaveLeft = (path: string) => yamlName.test(path) && (scope?.covers(path) ?? true);
-  const needsCommit =
-    first.diagnostics.length + deleted.length > 0 || commit.changedPaths().some(mayHaveLeft);
+  const needsCommit = !isClean || deleted.length > 0 || commit.changedPaths().some(mayHaveLeft);
   if (!needsCommit) return first;
 
   const widened = (...outcomes: readonly CheckOutcome[]) =>
     scope && new Scope(host, [...scope.paths, ...deleted], outcomes.flatMap(mainsOf));
-  const before = await checkPaths(
-    { ...requestAt(commit, request), scope: widened(first) },
-    compileOld,
-  );
+  const checkCommit = (later: CheckOutcome) =>
+    checkPaths(
+      { ...requestAt(commit, request), scope: widened(later), wantedCodes: codesToCompare(later) },
+      compileOld,
+    );
+  const earlier = await checkCommit(first);
 
   // A deleted file, or a renamed Service, belongs to its deployment only in the commit.
-  const hasMissed = scope && mainsOf(before).some((main) => !mainsOf(first).includes(main));
-  const now = hasMissed ? await checkPaths({ ...request, scope: widened(before) }, compile) : first;
+  const hasMissed = scope && mainsOf(earlier).some((main) => !mainsOf(first).includes(main));
+  const now = hasMissed
+    ? await checkPaths({ ...request, scope: widened(earlier) }, compile)
+    : first;
+  const before = hasMissed ? await checkCommit(now) : earlier;
 
   const mayMove = (from: SourceFile, to: SourceFile): boolean =>
     (host.kindOf(from.name) === "nothing" && commit.kindOf(to.name) === "nothing") ||
@@ -104,11 +111,37 @@ export async function checkChanges(
   const notes = [...new Set(mainsOf(before))]
     .filter((name) => changed.covers(name) && !mentionsFile(now, name))
     .flatMap((name) => formerDeploymentNote(host, name, against ?? base) ?? []);
-  return {
-    ...now,
-    diagnostics: [...now.diagnostics, ...notes],
-    old: oldFindings(now.diagnostics, before.diagnostics, mayMove),
-  };
+  const old = oldFindings(now.diagnostics, before.diagnostics, mayMove);
+  const diagnostics = [...now.diagnostics, ...notes];
+
+  // A scope has already left out what the commit doesn't touch.
+  const touched = new Scope(
+    host,
+    commit.changes().map(({ id }) => host.paths.join(commit.top, id)),
+  );
+  const checkedFiles = [
+    ...now.units.flat(),
+    ...diagnostics.map(({ primary }) => primary.source.name),
+  ];
+  const isAboutOthers =
+    named.isInHook &&
+    !scope &&
+    diagnostics.every((finding) => old.has(finding)) &&
+    !touched.paths.some((path) => path.endsWith(".mvs")) &&
+    !checkedFiles.some((name) => touched.covers(name));
+  return isAboutOthers && !options.fixes ? nothingToReport() : { ...now, diagnostics, old };
+}
+
+/** Returns the codes of the rules that can tell whether these findings are old. Undefined stands for all rules. */
+function codesToCompare({ diagnostics }: CheckOutcome): readonly string[] | undefined {
+  const codes = new Set(diagnostics.map(({ code }) => code));
+  const dependsOnAllRules = codes.has("unused-allow") || codes.has("partly-checked");
+  // A port on which nothing listens isn't reported as open.
+  return dependsOnAllRules ? undefined : [...codes, "wrong-port"];
+}
+
+function nothingToReport(): ComparedOutcome {
+  return { diagnostics: [], short: [], units: [], tally: emptyTally() };
 }
 
 function notingSubjects(compile: Compile): Compile {

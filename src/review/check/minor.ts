@@ -1,36 +1,91 @@
-/** Keeps the report of YAML files short: what a finding keeps in a folder, and which findings share one block. */
+/** Keeps the report of YAML files short: what a finding keeps in a folder, and which findings share one line or block. */
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { flagAt } from "../../compiler/read/node.ts";
+import type { View } from "../../compiler/read/view.ts";
 import { exposedMetrics, exposedStore } from "../../compiler/rules/ports/index.ts";
+import type { Environment } from "../../compiler/rules/rule.ts";
 import * as security from "../../compiler/rules/security/index.ts";
 
-/** What can wait: it costs no data, opens nothing, and hides no setting that the user believes to be in effect. */
-export const harmlessCodes: readonly string[] = [
-  "missing-health-check",
-  "missing-restart-policy",
+/** Advice that no deployment depends on: Milvus waits for its stores, and clients try again. */
+export const alwaysMinor: readonly string[] = [
   "unordered-start",
-  "short-start-period",
   "early-client",
   "advertised-loopback",
   "old-dependency",
+];
+
+/** Advice that only matters to a stack that runs for long. */
+export const minorIfShortLived: readonly string[] = [
+  "missing-health-check",
+  "missing-restart-policy",
+  "short-start-period",
+  "unbounded-etcd",
+  "unlimited-log",
+  "unpinned-image",
+  "unknown-image",
   "deprecated-config-key",
   "config-in-variable",
   "separate-coordinators",
-  "idle-role",
-  "extra-standby",
-  "unused-store",
-  "unused-network",
-  "unused-registry",
-  "unused-secret",
-  "unknown-image",
-  "former-code",
-  "no-milvus",
-  // The last line names this gap.
-  "partly-checked",
 ];
 
-/** Whether a finding without an excerpt also does without its consequence and its help. */
-export function isMinor({ code }: Diagnostic): boolean {
-  return harmlessCodes.includes(code);
+/** Words in a path that mark a stack which isn't meant to last, or to come back after a reboot. */
+const shortLived = new RegExp(
+  "(?<![a-z])(?:(?:test|example|sample|demo|tutorial|fixture|benchmark)s?|testing|testdata|" +
+    "e2e|integration|smoke|bench|quickstart|ci|cicd|github|gitlab|circleci|buildkite|jenkins)(?![a-z])",
+  "i",
+);
+
+/** A developer's stack may well come back after a reboot, but nobody depends on it. */
+const forDevelopers = /(?<![a-z])(?:dev|devcontainer|develop(?:ment)?|debug|local)(?![a-z])/i;
+
+export function isShortLived(pathInRepository: string): boolean {
+  return shortLived.test(pathInRepository);
+}
+
+interface Setting {
+  readonly view: View | undefined;
+  readonly environment: Environment | undefined;
+  /** The deployment's main file, from the top of its repository. */
+  readonly path: string;
+  /** Whether the notes about what couldn't be checked are minor too. */
+  readonly foldsGaps: boolean;
+}
+
+/** Returns whether a finding is advice that these files can do without. */
+export function isMinor(
+  finding: Diagnostic,
+  { view, environment, path, foldsGaps }: Setting,
+): boolean {
+  const { code, severity } = finding;
+  if (environment === "production" || needsExcerpt(finding)) return false;
+  if (alwaysMinor.includes(code)) return true;
+  if (code === "partly-checked") return foldsGaps && severity === "note";
+  if (view === undefined) return false;
+
+  const isThrowaway =
+    view.target === "compose" &&
+    (environment === "test" || isShortLived(path) || forDevelopers.test(path));
+  if (isThrowaway && minorIfShortLived.includes(code)) return true;
+  if (code === "short-start-period") return !isAwaited(finding, view);
+  return code === "unknown-chart-key" && asksForWhatHolds(finding, view);
+}
+
+/** A health check that fails early only stops the services that wait for it. On Kubernetes, it restarts the pod. */
+function isAwaited({ component }: Diagnostic, { target, workloads, neighbours }: View): boolean {
+  const names = workloads.filter((one) => one.component === component).map(({ name }) => name);
+  const waits = [...workloads, ...neighbours].flatMap(({ waitsFor = [] }) => waitsFor);
+  return (
+    target !== "compose" ||
+    waits.some(({ workload, until }) => until === "healthy" && names.includes(workload))
+  );
+}
+
+/** Such as `standalone.enabled: true` beside `cluster.enabled: false`. */
+function asksForWhatHolds({ params }: Diagnostic, { root, mode }: View): boolean {
+  return (
+    params?.key === "standalone.enabled" &&
+    flagAt(root, "standalone", "enabled") === (mode === "standalone")
+  );
 }
 
 /** The rules about security that open no port themselves. Any other of them counts as opening the cluster. */

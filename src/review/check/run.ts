@@ -14,10 +14,10 @@ export interface CheckRequest {
   readonly isInHook: boolean;
   /** Whether a folder without Milvus passes. */
   readonly mayBeEmpty?: boolean;
-  /** Whether to save the search for YAML deployments beside programs, which only counts them. */
-  readonly skipsYamlCount?: boolean;
   /** Limits the result to the YAML deployments that some files belong to. */
   readonly scope?: Scope | undefined;
+  /** The caller only reads the findings of YAML files that have these codes. */
+  readonly wantedCodes?: readonly string[] | undefined;
   /** Adds to a finding of YAML files what a comparison with a commit needs. */
   readonly annotate?: (finding: Diagnostic, view: View | undefined) => Diagnostic;
   /** Set if `host` has the files of a commit. */

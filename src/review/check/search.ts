@@ -22,7 +22,6 @@ interface FolderResult {
 export async function checkFolder(folder: SelectedFolder, run: CheckRun): Promise<FolderResult> {
   const { sources, projects } = run;
   const { path, listing, wantsYaml } = folder;
-  if (!wantsYaml && run.skipsYamlCount) return {};
   // The search also tells which `allow` is meant for a deployment that is skipped.
   if (!wantsYaml) {
     const { deployments = 0, mainFiles = [], missed = [] } = (await search(folder, run)) ?? {};

@@ -54,7 +54,7 @@ export function isUnrelatedCommit(host: Host, named: readonly string[] = []): bo
   return !listReferrers(host, index).some((path) => mayReferTo(host, path, names));
 }
 
-function isPlainName(name: string): boolean {
+export function isPlainName(name: string): boolean {
   return plainFiles.some((pattern) => pattern.test(name)) && !isReferrerName(name);
 }
 

@@ -5,7 +5,6 @@ import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import type { Shortened } from "../../base/diagnostics/render/folded.ts";
 import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import type { ComparedOutcome } from "./changes.ts";
-import { isMinor } from "./minor.ts";
 
 const notice = defineNotices({
   "failing-findings": { effect: "blocks", text: message`findings that fail the check: ${"count"}` },
@@ -18,8 +17,9 @@ const notice = defineNotices({
 export interface Policy {
   readonly isStrict: boolean;
   readonly failOn: Harm | undefined;
+  /** Whether harmless findings do without their excerpts. */
   readonly shortens: boolean;
-  /** Whether the notes that ask for nothing are reported too. */
+  /** Whether minor findings, and notes that ask for nothing, are reported too. */
   readonly showsAll: boolean;
 }
 
@@ -30,20 +30,24 @@ export interface CheckVerdict extends Verdict, Shortened {
   readonly old: readonly Diagnostic[];
 }
 
-/** What fails the run is always shown in full, however old it is. */
+/** What fails the run is always shown in full. A finding that the base commit has too never fails it. */
 export function verdictOf(
   { diagnostics: all, short, old, tally }: ComparedOutcome,
   policy: Policy,
 ): CheckVerdict {
-  const diagnostics = policy.showsAll ? all : all.filter(asksSomething);
-  const { missed = [], overlooked = 0 } = policy.isStrict ? tally : {};
-  const passes = (finding: Diagnostic): boolean =>
-    !fails(finding, policy) && !missed.includes(finding);
-  const passing = diagnostics.filter(passes);
-  const counted = passing.filter((finding) => old?.has(finding));
-  const cut = policy.shortens ? short.filter(passes).filter(asksSomething) : [];
+  const isNew = (finding: Diagnostic): boolean => !old?.has(finding);
+  const reported = policy.showsAll ? all : all.filter(asksSomething);
+  const diagnostics = reported.filter(isNew);
 
-  const unchecked = missed.length + overlooked;
+  const { missed = [], overlooked = 0 } = policy.isStrict ? tally : {};
+  const passing = diagnostics.filter(
+    (finding) => !fails(finding, policy) && !missed.includes(finding),
+  );
+  const folded = policy.showsAll ? [] : passing.filter(({ isMinor }) => isMinor);
+  const mayBeBrief = new Set(policy.shortens ? short : []);
+  const brief = passing.filter((finding) => mayBeBrief.has(finding) && !finding.isMinor);
+
+  const unchecked = missed.filter(isNew).length + overlooked;
   const gaps = unchecked > 0 ? [notice("unchecked-deployments", { count: unchecked })] : [];
   const failing = diagnostics.length - passing.length;
   const reasons = [
@@ -51,13 +55,13 @@ export function verdictOf(
     ...gaps,
   ];
 
-  const shortened = new Set([...counted, ...cut]);
+  const shortened = new Set([...brief, ...folded]);
   return {
     ...verdictFrom(reasons, gaps),
     inFull: diagnostics.filter((finding) => !shortened.has(finding)),
-    brief: cut.filter((finding) => !isMinor(finding)),
-    folded: cut.filter(isMinor),
-    old: counted,
+    brief,
+    folded,
+    old: reported.filter((finding) => !isNew(finding)),
   };
 }
 

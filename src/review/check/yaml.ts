@@ -23,11 +23,13 @@ import {
 } from "../lint/lint.ts";
 import type { SearchedFolder } from "../repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
+import { pathFrom, projectAround } from "../repository/files/sources.ts";
 import type { FileListing } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
-import { mayBeAffected } from "./affected.ts";
+import { mayBeAffected, withoutUnreachable } from "./affected.ts";
 import { asCheckedDeployment, type CheckedDeployment } from "./checked.ts";
-import { needsExcerpt, withPortsTogether } from "./minor.ts";
+import { findUnusableEncodings } from "./encoding.ts";
+import { isMinor, needsExcerpt, withPortsTogether } from "./minor.ts";
 import { findMissed } from "./missed.ts";
 import { withOtherApplications } from "./other-applications.ts";
 import type { Tally, YamlRun } from "./run.ts";
@@ -80,13 +82,15 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
   const plan: LintPlan = {
     entries: targetEntries,
     knownCodes: knownCodes(),
+    wantedCodes: run.wantedCodes,
     merge: run.flags.merge && chosenBy !== "search",
     load: scope?.recording(load) ?? load,
     optionsOf: (source) => fileOptionsOf(source, choiceOf(source)),
     templatesOf: (source) => templatesOf(source, run),
   };
-  const sources = [...new Set(input.groups.flat())];
-  const linted = await lintGroups(input.groups, {
+  const groups = scope ? withoutUnreachable(input.groups, scope, run.host) : input.groups;
+  const sources = [...new Set(groups.flat())];
+  const linted = await lintGroups(groups, {
     ...plan,
     isDeferred: scope && ((found) => !mayBeAffected(found, scope, plan, sources)),
   });
@@ -103,14 +107,20 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     ...(isNamed ? found : withSharedNotes(found, run.host)),
     ...inScope((input.closed ?? []).map(unreadResult)),
   ];
+  // The last line counts the gaps. Without anything that was checked, their reasons are the whole answer.
+  const foldsGaps = !isNamed && results.some(({ state }) => state === "checked");
   const diagnostics = results.flatMap((result) => {
     const { state, sources, view } = result;
     const shown =
-      state !== "foreign" ? result.diagnostics : chosenBy === "only" ? asNote(result) : [];
+      state !== "foreign"
+        ? [...findUnusableEncodings(result, run), ...result.diagnostics]
+        : chosenBy === "only"
+          ? asNote(result)
+          : [];
     const isNamedBy = (...about: [Parameters<typeof isFor>[0], string | undefined]) =>
       isFor(...about, view);
     const kept = mergeRepeats(projects.applyAllows(shown, sources[0], isNamedBy), view);
-    return withPortsTogether(kept, sources[0].name).map(
+    return withPortsTogether(withMinorMarked(kept, result, run, foldsGaps), sources[0].name).map(
       (finding) => run.annotate?.(finding, view) ?? finding,
     );
   });
@@ -163,6 +173,23 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     partly: deployed.filter((result) => partial.includes(result)).length,
     partial: namesOf([...partial, ...unchecked]),
   };
+}
+
+function withMinorMarked(
+  findings: readonly Diagnostic[],
+  { sources: [main], view }: LintResult,
+  run: YamlRun,
+  foldsGaps: boolean,
+): readonly Diagnostic[] {
+  if (findings.length === 0) return findings;
+
+  const { environment } = fileOptionsOf(main, run);
+  const path = pathFrom(run.host, projectAround(run.host, main, run.flags.root), main);
+  return findings.map((finding) =>
+    isMinor(finding, { view, environment, path, foldsGaps })
+      ? { ...finding, isMinor: true }
+      : finding,
+  );
 }
 
 function templatesOf(values: SourceFile, { host, scope }: YamlRun): readonly string[] {

@@ -38,7 +38,7 @@ const obstaclesOf = once(
 
       const reading = run.host.read(path);
       if (reading.kind !== "text" || reading.text !== text) return "has the values inside a string";
-      return reading.byteOrderMark === "utf-16"
+      return reading.byteOrderMark?.startsWith("utf-16")
         ? "is encoded as UTF-16 instead of UTF-8"
         : undefined;
     };

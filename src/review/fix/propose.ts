@@ -9,7 +9,7 @@ import type { CheckedDeployment } from "../check/checked.ts";
 import { applyAllows } from "../lint/allow.ts";
 import { mostClusters } from "../lint/clusters.ts";
 import { contextOf } from "../lint/context.ts";
-import { isInside, topOf } from "../repository/files/sources.ts";
+import { pathFrom, projectAround } from "../repository/files/sources.ts";
 import { noCaution, Unfixable } from "./editor.ts";
 import { type FieldEdit, isSameSpan } from "./fixer.ts";
 import { fixersByTarget } from "./fixers/index.ts";
@@ -47,16 +47,8 @@ export function viewsOf(first: View, { reader, files, given }: Reading): readonl
   );
 }
 
-/** Returns the Git repository. Without one, it is the current folder if that has the file, or the file's folder. */
 export function folderAround({ view, run: { host, flags } }: CheckedDeployment): string {
-  const { paths, cwd } = host;
-  const folder = paths.resolve(cwd, paths.dirname(view.root.at.source.name));
-  const top = topOf(host, folder, flags.root);
-
-  const isRepository =
-    flags.root !== undefined || host.kindOf(paths.join(top, ".git")) !== "nothing";
-  const isBelowHere = isInside(host, folder, cwd) && paths.dirname(cwd) !== cwd;
-  return paths.relative(cwd, !isRepository && isBelowHere ? cwd : top) || ".";
+  return projectAround(host, view.root.at.source, flags.root);
 }
 
 export function proposeFixes(
@@ -96,9 +88,8 @@ function proposeFix(
   const { reading, environment = "development" } = deployment;
   const context = contextOf(view, reading.reader, environment, reading.given.load);
   const isDisposable = disposalTestOf(deployment, view);
-  const { paths, cwd } = deployment.run.host;
-  const pathInRepository = ({ name }: SourceFile): string =>
-    paths.relative(paths.resolve(cwd, folderAround(deployment)), paths.resolve(cwd, name));
+  const pathInRepository = (file: SourceFile): string =>
+    pathFrom(deployment.run.host, folderAround(deployment), file);
 
   const proposal = fixer({
     ...context,

@@ -91,6 +91,8 @@ export interface EditedFile {
   readonly text: string;
   /** The text that the file has now. */
   readonly replaces?: string | undefined;
+  /** The file of which this is an exact copy. */
+  readonly copyOf?: string;
   readonly isPrivate?: boolean;
 }
 

@@ -2,9 +2,12 @@
 
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import type { FoundDeployment } from "../../compiler/read/find/found.ts";
 import { folderOf } from "../../compiler/read/find/units.ts";
+import { listBackends } from "../../compiler/read/kubernetes/backends.ts";
 import { objectsIn } from "../../compiler/read/kubernetes/objects.ts";
 import type { YamlNode } from "../../compiler/read/node.ts";
+import { resolvedOf } from "../../compiler/read/value.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { routeKinds } from "../../compiler/rules/routes.ts";
 
@@ -16,7 +19,38 @@ const objectsOfSource = once((source: SourceFile): readonly YamlNode[] => {
   return file ? objectsIn([file]) : [];
 });
 
+const byFolder = once((all: readonly SourceFile[]) => Map.groupBy(all, folderOf));
+
 /** The objects of those files that are in the folder of `own`. That may include `own` itself. */
 export function objectsBeside(own: SourceFile, all: readonly SourceFile[]): readonly YamlNode[] {
-  return all.filter((source) => folderOf(source) === folderOf(own)).flatMap(objectsOfSource);
+  return byFolder(all).get(folderOf(own))?.flatMap(objectsOfSource) ?? [];
+}
+
+/**
+ * Returns whether a route leads to another release in the same folder. Values often don't tell their release's name, so
+ * the name of their file stands in: the Service `search-milvus` belongs to `values-search.yaml`.
+ */
+export function isForOtherRelease(
+  route: YamlNode,
+  own: FoundDeployment,
+  all: readonly FoundDeployment[],
+): boolean {
+  const releases = listBackends(route).map((service) => service.replace(/-milvus$/, ""));
+  const isNamed = ({ sources: [{ name }], view }: FoundDeployment): boolean => {
+    const words = `-${name.replace(/.*[\\/]/, "").replace(/[._]/g, "-")}-`;
+    const stated = view?.place.release && resolvedOf(view.place.release);
+    return releases.some((release) =>
+      stated ? release === stated : words.includes(`-${release}-`),
+    );
+  };
+  return (
+    releases.length > 0 &&
+    !isNamed(own) &&
+    all.some(
+      (other) =>
+        other.view?.values &&
+        folderOf(other.sources[0]) === folderOf(own.sources[0]) &&
+        isNamed(other),
+    )
+  );
 }

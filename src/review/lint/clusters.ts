@@ -34,7 +34,7 @@ const viewChecks = [...rules, ...fileRules].flatMap((rule) => {
 export interface ClusterPlan extends Pick<Given, "load" | "milvus" | "chart"> {
   readonly knownCodes: readonly string[];
   /** The caller reads only findings with these codes, so other rules need not run. */
-  readonly wantedCodes?: readonly string[];
+  readonly wantedCodes?: readonly string[] | undefined;
   readonly environment?: Environment | undefined;
   readonly beside?: readonly YamlNode[];
   /** Replaces the search for other Compose projects through `load`. */
@@ -85,7 +85,7 @@ export function checkClusters(
     const view = cluster === 0 ? first : log.take(readFiles(reader, files, { ...plan, cluster }));
     if (view === undefined) continue;
     const shared = contextOf(view, reader, environment, plan.load);
-    const result = checkAsProgram(shared);
+    const result = checkAsProgram(shared, plan.wantedCodes);
     const { projects = shared.projects } = plan;
     const context = {
       ...shared,

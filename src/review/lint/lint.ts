@@ -14,7 +14,7 @@ import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { checkMainApplication } from "./application.ts";
 import { markChartAssumptions } from "./assumed-chart.ts";
-import { objectsBeside } from "./beside.ts";
+import { isForOtherRelease, objectsBeside } from "./beside.ts";
 import {
   type ClusterPlan,
   checkClusters,
@@ -34,7 +34,7 @@ import { withKindsOutsideQuotes } from "./workload-names.ts";
 /** What the command line and the project file say about one file. */
 export interface FileOptions extends FileFacts, Pick<ClusterPlan, "environment"> {}
 
-export interface LintPlan extends FindPlan, Pick<ClusterPlan, "knownCodes"> {
+export interface LintPlan extends FindPlan, Pick<ClusterPlan, "knownCodes" | "wantedCodes"> {
   readonly optionsOf: (source: SourceFile) => FileOptions;
   /** The texts of the templates of the chart beside a file. */
   readonly templatesOf?: (source: SourceFile) => readonly string[];
@@ -90,8 +90,8 @@ export async function lintGroups(
   groups: readonly (readonly SourceFile[])[],
   plan: LintPlan,
 ): Promise<readonly LintResult[]> {
-  const run = { ...plan, sources: [...new Set(groups.flat())] };
   const deployments = await findDeployments(groups, plan);
+  const run = { ...plan, sources: [...new Set(groups.flat())], deployments };
   const copies = deployments.filter(
     ({ state, release }) => state === "read" && release?.installation?.copy,
   );
@@ -155,6 +155,7 @@ function isCoveredBy({ view, release }: FoundDeployment, found: FoundDeployment)
 
 interface Run extends LintPlan {
   readonly sources: readonly SourceFile[];
+  readonly deployments: readonly FoundDeployment[];
 }
 
 function lintDeployment(found: FoundDeployment, plan: Run): LintResult {
@@ -191,10 +192,13 @@ const hiddenHelp =
   "To check the whole deployment, pipe the output of `docker compose " +
   "config` or `kustomize build` into `milvusc check -`.";
 
-function clusterPlanOf({ sources, reading }: FoundDeployment, plan: Run): ClusterPlan {
+function clusterPlanOf(found: FoundDeployment, plan: Run): ClusterPlan {
+  const { sources, reading } = found;
   const { environment } = plan.optionsOf(sources[0]);
-  const beside = reading?.target === "compose" ? [] : objectsBeside(sources[0], plan.sources);
-  return { ...reading?.given, environment, knownCodes: plan.knownCodes, beside };
+  const objects = reading?.target === "compose" ? [] : objectsBeside(sources[0], plan.sources);
+  const beside = objects.filter((object) => !isForOtherRelease(object, found, plan.deployments));
+  const { knownCodes, wantedCodes } = plan;
+  return { ...reading?.given, environment, knownCodes, wantedCodes, beside };
 }
 
 function findingsOf(found: FoundDeployment, plan: Run): readonly Diagnostic[] {

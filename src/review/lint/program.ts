@@ -52,11 +52,17 @@ export interface RuleResult {
 /** The oldest line that many deployments still run. */
 const oldVersion = lineOf("2.4.0").newest;
 
+/** The codes that depend on the other fields of `RuleResult`. */
+const usersOfResult = ["partly-checked", "unwritable-data"];
+
 /** Each costs one more run of the rules. */
 const mostKinds = 20;
 
 /** A program has one kind of each component. So each service that differs from the first gets a program of its own. */
-export function checkAsProgram(context: LintContext): RuleResult {
+export function checkAsProgram(context: LintContext, wantedCodes?: readonly string[]): RuleResult {
+  const isNeeded = (code: string) => translations.has(code) || usersOfResult.includes(code);
+  if (wantedCodes?.some(isNeeded) === false) return { diagnostics: [], unread: [], components: [] };
+
   const result = checkVersions(context);
   const others = unrepresented(context.view);
   const diagnostics = [...result.diagnostics];

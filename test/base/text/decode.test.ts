@@ -17,8 +17,8 @@ test.each([
     bytes("\ufeff\ufffd", [0xe9]),
     { text: "\ufffd\ufffd", invalidAt: 1, byteOrderMark: "utf-8" },
   ],
-  ["little-endian UTF-16", wide("a😀"), { text: "a😀", byteOrderMark: "utf-16" }],
-  ["big-endian UTF-16", wide("a😀").swap16(), { text: "a😀", byteOrderMark: "utf-16" }],
+  ["little-endian UTF-16", wide("a😀"), { text: "a😀", byteOrderMark: "utf-16le" }],
+  ["big-endian UTF-16", wide("a😀").swap16(), { text: "a😀", byteOrderMark: "utf-16be" }],
   [
     "half a character of UTF-16",
     wide("a").subarray(0, 3),

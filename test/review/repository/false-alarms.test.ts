@@ -1,6 +1,7 @@
 /** Edits that leave the data where it is, each beside a similar one that may not. */
-import { describe } from "vitest";
-import { compose, type Edits, expectCases, values } from "./support.ts";
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { compose, diffOf, type Edits, expectCases, resource, values } from "./support.ts";
 
 describe("MinIO gains a start script", () => {
   const script = (text: string, folder = "/data"): Edits => ({
@@ -63,4 +64,132 @@ spec:
     ["another chart", { "apps/values.yaml": ["4.2.58", "5.0.19"] }, "chart"],
     ["another namespace", { "apps/values.yaml": ["search", "other"] }, "namespace"],
   ]);
+});
+
+describe("Milvus is built from one stage of a Dockerfile", () => {
+  const files = {
+    "compose.yaml": compose.replace(
+      "image: milvusdb/milvus:v2.6.27",
+      "build: {context: ., target: milvus}",
+    ),
+    Dockerfile: `ARG PYTHON=3.12
+ARG MILVUS=v2.6.27
+FROM alpine AS settings
+COPY user.yaml /
+FROM milvusdb/milvus:\${MILVUS} AS milvus
+COPY --from=settings /user.yaml /milvus/configs/
+FROM python:\${PYTHON} AS web
+COPY . /app
+`,
+    "user.yaml": "minio: {bucketName: photos}\n",
+    "web.yaml": "workers: 2\n",
+  };
+
+  expectCases(files, [
+    ["a file of another stage", { "web.yaml": ["2", "4"] }, "passes"],
+    ["another stage", { Dockerfile: ["/app", "/srv"] }, "passes"],
+    ["its argument", { Dockerfile: ["3.12", "3.13"] }, "passes"],
+    [
+      "a file of a stage that it copies from",
+      { "user.yaml": ["photos", "other"] },
+      "minio.bucketName",
+    ],
+    ["its own argument", { Dockerfile: ["v2.6.27", "v3.0.6"] }, "unknown-data"],
+    ["the target", { "compose.yaml": ["target: milvus", "target: settings"] }, "unknown-data"],
+  ]);
+});
+
+describe("MinIO has a start script, and the project's env_file", () => {
+  const filesWith = (script: string) => ({
+    "compose.yaml": compose.replace(
+      "command: minio server /data",
+      `env_file: all.env\n    entrypoint: [sh, -c, "${script}; exec minio server /data/$$FOLDER"]`,
+    ),
+    "all.env": "APP_VERSION=1\nFOLDER=a\nMINIO_VOLUMES=/data\n",
+  });
+  const edit = (from: string, to: string): Edits => ({ "all.env": [from, to] });
+
+  expectCases(filesWith("mc cp /logo.png local/pictures"), [
+    ["a variable that nothing names", edit("=1", "=2"), "passes"],
+    ["one that the script names", edit("=a", "=b"), "unknown-data"],
+    ["one of MinIO", edit("=/data", "=/other"), "unknown-data"],
+  ]);
+  expectCases(filesWith(". /setup.sh"), [
+    ["any variable, if the script runs another one", edit("=1", "=2"), "unknown-data"],
+  ]);
+});
+
+describe("Argo CD deploys a folder of manifests", () => {
+  const manifests = readFileSync("fixtures/hand-written/manifests-careful/manifests.yaml", "utf8");
+  const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: search, namespace: gitops}
+spec:
+  destination: {namespace: search}
+  source: {repoURL: "https://git.example.com/shop", path: search}
+`;
+  const intoChart = (text: string): Edits => ({
+    "search/all.yaml": null,
+    "search/templates/all.yaml": text,
+    "search/Chart.yaml": "apiVersion: v2\nname: search\nversion: 0.1.0\n",
+  });
+  const move: Edits = { "application.yaml": ["gitops", "argocd"] };
+
+  expectCases({ "application.yaml": application, "search/all.yaml": manifests }, [
+    ["that move into a chart", intoChart(manifests), "passes"],
+    [
+      "that move into a chart, with other claims",
+      intoChart(manifests.replace(/(?<=claimName: )/g, "new-")),
+      "moved-volume",
+    ],
+    ["and its Application moves", move, "passes"],
+  ]);
+
+  const cascading = application.replace(
+    "gitops",
+    "gitops, finalizers: [resources-finalizer.argocd.argoproj.io]",
+  );
+  expectCases({ "application.yaml": cascading, "search/all.yaml": manifests }, [
+    ["and an Application that deletes its objects moves", move, "metadata.namespace"],
+  ]);
+});
+
+describe("a platform's template has the operator's resource", () => {
+  const template = `apiVersion: platform.example.com/v1
+kind: ResourceType
+metadata: {name: vectors}
+spec:
+  template:
+${resource.replace(/^(?=.)/gm, "    ")}    status: {}
+`.replace("components: {", "$&resources: {limits: {memory: 8Gi}}, ");
+
+  expectCases({ "platform.yaml": template }, [
+    ["more memory", { "platform.yaml": ["8Gi", "16Gi"] }, "named"],
+    [
+      "another bucket",
+      { "platform.yaml": ["photos", "other"] },
+      "spec.template.spec.config.minio.bucketName",
+    ],
+  ]);
+});
+
+test.each([
+  ["nightly-20240801", "2.4-20240901-abcdef12"],
+  ["2.4-20240901-abcdef12", "nightly-20241001"],
+])("the development tag %s becomes %s, and Pulsar stays as it is", async (from, to) => {
+  const text = `image: {all: {tag: ${from}}}\ncluster: {enabled: false}\npulsar: {enabled: false}\n`;
+  const { json } = await diffOf(
+    { "milvus/values.yaml": text },
+    { "milvus/values.yaml": [from, to] },
+  );
+  expect(json).toContain("standalone");
+  expect(json).not.toContain("pulsar");
+});
+
+test.each(["constructor", "toString", "__proto__"])("a key can be named %s", async (key) => {
+  const text = `${values}labels: {team: search}\n`;
+  const edits: Edits = {
+    "milvus/values.yaml": `${text.replace("search", `search, ${key}: a`)}${key}: {a: b}\n`,
+  };
+  expect((await diffOf({ "milvus/values.yaml": text }, edits)).exit).toBe(0);
 });

@@ -1,11 +1,12 @@
 /** `check --against`, and the commands of .pre-commit-hooks.yaml with the files that pre-commit would name. */
-import { cpSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
 import { compose } from "../../compiler/read/support.ts";
 import { createRepository } from "../../support/repository.ts";
 import { lastLineOf } from "../lines.ts";
+import { application, resource } from "./support.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const hooks = parse(readFileSync(join(root, ".pre-commit-hooks.yaml"), "utf8"));
@@ -75,7 +76,13 @@ describe.each([
     expect(codesIn(full)).toContain(code);
   });
 
-  test("shows an old warning that fails the run", async () => {
+  test("passes an old warning with --strict", async () => {
+    commit({ [name]: text });
+    stage({ [name]: `\n${text}` });
+    expect(await runHook(id, "--strict", name)).toMatch(/^0 checked /);
+  });
+
+  test("fails for an old warning if there is no commit to judge, as with --all-files", async () => {
     commit({ [name]: text });
     const report = await runHook(id, "--strict", name);
     expect([report[0], codesIn(report).includes(code)]).toEqual(["1", true]);
@@ -120,7 +127,7 @@ test("an untracked override hides no error", async () => {
   expect(await runHook("check-yaml")).toMatch(/^1 /);
 });
 
-test("an old error stops only the commits that touch its deployment", async () => {
+test("an old error stops no commit, and is only counted in those that touch its deployment", async () => {
   commit({ "a/compose.yaml": broken, "b/compose.yaml": compose });
   stage({ "a/main.py": "print(1)\n", "a/rules.yaml": "a: [\n" });
   expect(await runHook("check-yaml")).toBe("0 ");
@@ -129,7 +136,38 @@ test("an old error stops only the commits that touch its deployment", async () =
   expect(await runHook("check-yaml")).toMatch(/^0 /);
 
   stage({ "a/.env": "A=b\n" });
-  expect(await runHook("check-yaml")).toMatch(/^1 error\[loopback-external\]/);
+  expect(await runHook("check-yaml")).toMatch(/^0 checked .*\n.* HEAD: 1 error/);
+
+  stage({ "b/compose.yaml": broken });
+  expect(await runHook("check-yaml")).toMatch(/^1 error\[loopback-external\].*\n.*b\/compose/);
+});
+
+test.each([
+  ["a note", "README.md"],
+  ["another application", "web/deployment.yaml"],
+  ["a tool's settings", "tsconfig.json"],
+])("a commit of %s passes all hooks in silence, whatever is wrong elsewhere", async (_, name) => {
+  commit({ "db/compose.yaml": broken, "search/milvus.yaml": resource, [name]: application });
+  stage({ [name]: application.replace("1.4", "1.5") });
+
+  expect(await runHook("check-yaml", "--strict")).toBe("0 ");
+  expect(await runHook("check", "--strict", ".")).toBe("0 ");
+  expect(await runHook("diff")).toBe("0 ");
+});
+
+test("a commit that only gets a new message passes", async () => {
+  commit({ "compose.yaml": broken });
+  vi.stubEnv("GIT_INDEX_FILE", ".git/index");
+  expect(await runHook("check")).toBe("0 ");
+});
+
+test("the old versions of several files are told apart, also after one that isn't UTF-8", async () => {
+  const names = ["a", "b", "c"].map((folder) => `${folder}/compose.yaml`);
+  writeFileSync(join(repository.top, "b.yaml"), Buffer.from("a: \xe9\n", "latin1"));
+  commit({ [names[0]]: `\ufeff# 向量\n${broken}`, [names[1]]: compose, [names[2]]: broken });
+  stage({ "b.yaml": "a: b\n", ...Object.fromEntries(names.map((name) => [name, `\n${broken}`])) });
+
+  expect(await runHook("check-yaml")).toMatch(/^1 .*\n.*b\/compose.*HEAD: 2 errors/s);
 });
 
 test("a warning is new in a copy, and in another deployment", async () => {
@@ -259,7 +297,6 @@ test.each(fixtures)(
     const checkAll = async () =>
       findingsIn(await repository.milvusc("check", "--tracked", "--format", "json"));
     const before = await checkAll();
-    const oldErrors = before.filter((finding) => finding.startsWith("error"));
 
     for (const name of namesFrom("ls-files")) {
       const original = repository.read(name);
@@ -273,7 +310,7 @@ test.each(fixtures)(
         const isCompared = (finding: string) => !finding.startsWith("note");
         const added = without(await checkAll(), before).filter(isCompared);
         const ofHook = findingsIn(await runHook("check-yaml", "--format", "json"));
-        const shown = without(ofHook, oldErrors).filter(isCompared);
+        const shown = ofHook.filter(isCompared);
         expect.soft(shown.sort(), `${name}: ${fault}`).toEqual(added.sort());
       }
       repository.git("reset", "--quiet", "--hard");
@@ -304,7 +341,7 @@ describe("a file that Git ignores", () => {
     const report = await runHook("check-yaml");
     expect(report).toMatch(/^1 error\[wrong-port\]/);
     expect(codesIn(report)).toEqual(["wrong-port"]);
-    expect(codesIn(await runHook("check-yaml", "--strict"))).toContain("missing-authorization");
+    expect(report).toMatch(/HEAD: \d warning/);
   });
 
   test.each(["user.yaml", "local/user.yaml"])("is read if mounted from %s", async (name) => {
@@ -348,10 +385,7 @@ test.each([
 
   expect(codesIn(await runHook("check-yaml"))).toEqual(codes);
   const inProduction = await runHook("check-yaml", "--as", "production");
-  const oldError = "plaintext-credentials";
-  // Of two errors, the open port comes first. A missing login is only a warning.
-  const isError = codes.includes("exposed-metrics");
-  expect(codesIn(inProduction)).toEqual(isError ? [...codes, oldError] : [oldError, ...codes]);
+  expect(codesIn(inProduction)).toEqual(codes);
 });
 
 test.each(["check", "check-yaml"])(
@@ -473,7 +507,7 @@ spec: { type: LoadBalancer, selector: { app: milvus }, ports: [{ port: 19530 }] 
 test.each([
   ["", "a/.env", ["missing-authorization"]],
   ["", "notes.txt", []],
-  [", pass_filenames: false", "notes.txt", ["loopback-external"]],
+  [", pass_filenames: false", "a/.env", ["missing-authorization"]],
 ])("with the YAML hook%s, a commit that only deletes %s shows %j", async (more, name, codes) => {
   commit({
     ".pre-commit-config.yaml": `repos: [{ hooks: [{ id: milvusc-check-yaml${more} }] }]\n`,
@@ -512,7 +546,9 @@ describe("a commit of notes and source code", () => {
     const said = await runDiff();
     expect(said).toMatch(shortcut);
     expect(said).toMatchSnapshot();
+
     // As with `pre-commit run --all-files`.
+    repository.commit();
     expect(await runHook("check-yaml", "compose.yaml")).toMatch(/^1 /);
     expect(await runHook("check")).toMatch(/^1 /);
   });

@@ -1,6 +1,6 @@
 /** Renders findings without excerpts: one line for each message, with its places and its other keys. */
 import { positionAt } from "../../text/lines.ts";
-import { listed } from "../../text/lists.ts";
+import { counted, listed } from "../../text/lists.ts";
 import { joinCautions, withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
@@ -16,7 +16,7 @@ const quotedKey = /"[^"]+"/;
 export interface Shortened {
   /** The user must act on these, so they keep their consequence and their help. */
   readonly brief: readonly Diagnostic[];
-  /** These are harmless, and get only their messages. */
+  /** These are harmless, and share one line with their count and their codes. */
   readonly folded: readonly Diagnostic[];
 }
 
@@ -26,26 +26,27 @@ export function renderShortened({ brief, folded }: Shortened, style: PrettyStyle
 
   const lines = [
     ...[...Map.groupBy(worstFirst(brief), ({ code }) => code).values()].flatMap((findings) => [
-      ...headingsOf(findings, linesOf, style),
+      ...headingsOf(findings, style),
       ...remark("help", adviceOf(findings), style, 1),
     ]),
-    ...headingsOf(worstFirst(folded), placesOf, style),
+    ...(folded.length > 0 ? [paint(style, "quiet", describeFolded(folded))] : []),
   ];
-  const hint = paint(style, "quiet", "For details, run `milvusc check --verbose`.");
-  return `${lines.join("\n")}${folded.length > 0 ? `. ${hint}` : ""}\n`;
+  return `${lines.join("\n")}\n`;
 }
 
-function headingsOf(
-  findings: readonly Diagnostic[],
-  locate: (group: readonly Diagnostic[]) => string,
-  style: PrettyStyle,
-): readonly string[] {
+function describeFolded(folded: readonly Diagnostic[]): string {
+  const codes = [...new Set(folded.map(({ code }) => code))].sort();
+  const count = counted(folded.length, "minor finding isn't", "minor findings aren't");
+  return `${count} shown (${listedUpTo(codes, mostKeys)}). Add --verbose to see ${folded.length > 1 ? "them" : "it"}.`;
+}
+
+function headingsOf(findings: readonly Diagnostic[], style: PrettyStyle): readonly string[] {
   const subjectOf = (finding: Diagnostic): string =>
     `${finding.code} ${withoutSecrets(finding).message.replace(quotedKey, "")}`;
 
   return [...Map.groupBy(findings, subjectOf).values()].map((group) => {
     const { severity, code, message } = withoutSecrets(group[0] as Diagnostic);
-    const places = printable(`(${locate(group)}${otherKeysOf(group)})`, style.ascii);
+    const places = printable(`(${linesOf(group)}${otherKeysOf(group)})`, style.ascii);
     const title = paint(style, severity, `${severity}[${code}]`);
     return `${title}: ${printable(message, style.ascii)} ${paint(style, "quiet", places)}`;
   });
@@ -91,11 +92,4 @@ function otherKeysOf(group: readonly Diagnostic[]): string {
   const quoted = group.map((finding) => quotedKey.exec(withoutSecrets(finding).message)?.[0]);
   const keys = [...new Set(quoted)].slice(1).filter((key) => key !== undefined);
   return keys.length === 0 ? "" : `; the same applies to ${listedUpTo(keys, mostKeys)}`;
-}
-
-function placesOf(group: readonly Diagnostic[]): string {
-  if (group.length === 1) return `1 finding, at ${linesOf(group)}`;
-
-  const names = [...new Set(group.map(({ primary }) => primary.source.name))];
-  return `${group.length} findings, in ${listedUpTo(names, mostFiles)}`;
 }

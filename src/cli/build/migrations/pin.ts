@@ -11,7 +11,7 @@ import { phaseOf } from "../../../review/program-codes.ts";
 import { createCompiler } from "../../../review/programs.ts";
 import type { Call } from "../../command.ts";
 import { optionsOf, report } from "../../compiler.ts";
-import { writeAll } from "../../write.ts";
+import { asEdit, writeAll } from "../../write.ts";
 
 /** After `written`, the cluster files must be read again. After `missing`, the errors have been printed. */
 export type PinState = "complete" | "missing" | "written";
@@ -65,11 +65,9 @@ export async function pinClusters(
   }
   writeAll(
     host,
-    changed.map(({ before, after }) => ({
-      path: sources.pathOf(before) as string,
-      before: before.text,
-      after: after.text,
-    })),
+    changed.map(({ before, after }) =>
+      asEdit({ path: sources.pathOf(before) as string, before: before.text, after: after.text }),
+    ),
   );
   host.writeError(changed.map(({ after }) => `fixed ${after.name}\n`).join(""));
   return "written";

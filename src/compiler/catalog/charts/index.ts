@@ -151,7 +151,7 @@ function walk(root: Branch, path: readonly string[], chart: string): Node | unde
     if (at === null || Array.isArray(at)) return null;
     if (typeof at !== "object") return undefined;
     const branch: Branch = at as Branch;
-    const next = branch[key] as Node | undefined;
+    const next = Object.hasOwn(branch, key) ? (branch[key] as Node) : undefined;
     isOpen ||= branch["*"] === anything;
     at = next === undefined ? undefined : resolved(next, chart);
     if (at === undefined) return isOpen ? null : undefined;

@@ -82,6 +82,15 @@ export function isForOperator(text: string): boolean {
   return /^apiVersion: *["']?milvus\.io\//m.test(text);
 }
 
+/** Whether a file has the operator's resource inside something else, such as a template of a platform or of Ansible. */
+export function hasNestedResource(text: string): boolean {
+  return (
+    /^ {3,}(?:- )?kind: *["']?Milvus(?:Cluster)?["']?\s*$/m.test(text) &&
+    /^ {3,}(?:- )?apiVersion: *["']?milvus\.io\//m.test(text) &&
+    /^ {3,}(?:- )?spec:/m.test(text)
+  );
+}
+
 /** Whether milvusc wrote the file. */
 export function isGenerated({ text }: SourceFile): boolean {
   return /^# milvusc:hash /m.test(text);

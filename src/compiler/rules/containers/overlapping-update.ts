@@ -1,4 +1,5 @@
 import { textAt } from "../../read/node.ts";
+import type { View, Workload } from "../../read/view.ts";
 import { isWhole } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
@@ -21,17 +22,21 @@ export const overlappingUpdate = defineFileRule({
     right: manifests(),
   },
   check({ view, servers, report }) {
-    const disks = view.stores.flatMap((store) => store.disks).filter(({ kind }) => kind !== "none");
-    const lack = lackOf(
-      servers.filter(
-        ({ name, component, node }) =>
-          textAt(node, "kind") === "Deployment" &&
-          textAt(node, "spec", "strategy", "type") !== "Recreate" &&
-          isWhole(node) &&
-          textAt(node, "spec", "strategy", "rollingUpdate", "maxSurge") !== "0" &&
-          (component === "standalone" || disks.some(({ workload }) => workload === name)),
-      ),
-    );
+    const lack = lackOf(servers.filter((server) => overlapsInUpdate(view, server)));
     if (lack) report("rolling", lack);
   },
 });
+
+/** Whether Kubernetes starts the next pod while the old one still has the data. */
+export function overlapsInUpdate({ stores }: View, { name, component, node }: Workload): boolean {
+  const hasDisk = stores
+    .flatMap(({ disks }) => disks)
+    .some(({ kind, workload }) => kind !== "none" && workload === name);
+  return (
+    textAt(node, "kind") === "Deployment" &&
+    textAt(node, "spec", "strategy", "type") !== "Recreate" &&
+    isWhole(node) &&
+    textAt(node, "spec", "strategy", "rollingUpdate", "maxSurge") !== "0" &&
+    (component === "standalone" || hasDisk)
+  );
+}

@@ -5,7 +5,7 @@
 
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isLasting } from "../../read/cluster/disks.ts";
-import { placeOf } from "../../read/paths.ts";
+import { isWithin, placeOf } from "../../read/paths.ts";
 import { currentText } from "../../read/value.ts";
 import {
   type Disk,
@@ -152,8 +152,15 @@ function remedyFor(
     const isInMilvusFolder = store.placement === "inside" && path.startsWith("/var/lib/milvus/");
     return `mount a volume at ${isInMilvusFolder ? "/var/lib/milvus" : path} in \`${field}\``;
   }
-  const hasPvc = server.product === "milvus" && server.mounts.some(({ kind }) => kind === "claim");
-  if (hasPvc && path.startsWith("/var/lib/milvus/data"))
-    return "set `standalone.disk.enabled: false`, because that option mounts a temporary folder over the volume";
-  return `turn on \`${field}\``;
+
+  const claim = server.mounts.find(({ kind }) => kind === "claim");
+  if (server.product !== "milvus" || claim === undefined) return `turn on \`${field}\``;
+
+  if (!isWithin(path, claim.path))
+    return view.chart && isWithin(path, "/var/lib/milvus")
+      ? `set \`${field}.mountPath: /var/lib/milvus\`, because the volume is now mounted at ${claim.path}`
+      : `change Milvus's configuration to use a folder below ${claim.path}, where the volume is mounted`;
+  return isWithin(path, "/var/lib/milvus/data")
+    ? "set `standalone.disk.enabled: false`, because that option mounts a temporary folder over the volume"
+    : `remove the temporary volume that is mounted over ${path}`;
 }

@@ -1,11 +1,12 @@
 import { attuData, hasDatabase } from "../../catalog/components/attu.ts";
 import { bitnamiUser, originOf } from "../../catalog/image-traits.ts";
 import { lineOf } from "../../catalog/version.ts";
-import { flagAt, get, itemsAt, textAt } from "../../read/node.ts";
+import { ofKind } from "../../read/kubernetes/objects.ts";
+import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../read/node.ts";
 import { isWithin, mountOf } from "../../read/paths.ts";
 import { currentText } from "../../read/value.ts";
 import type { Mount, View, Workload } from "../../read/view.ts";
-import { containerOf, podOf, runAsUser } from "../pods.ts";
+import { containerOf, nameOf, objectNamed, objectsOf, podOf, runAsUser } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { isForOpenShift, likelyVersion } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
@@ -70,7 +71,15 @@ export const unwritableData = defineFileRule({
       const isAssigned = podOf(server) !== undefined && runAsUser(server) === undefined;
       if (isAssigned && isForOpenShift(view, "unwritable-data")) continue;
       const [place, source] = [{ at: mount.at, component }, currentText(mount.source)];
-      if (podOf(server))
+      if (podOf(server) && isOnNode(view, mount))
+        report("claim", {
+          ...place,
+          params: { name, user },
+          help:
+            `Add an init container that runs \`chown ${user} ${mount.path}\` as root, or change the folder's ` +
+            "owner on the node. Kubernetes doesn't apply `fsGroup` to a hostPath volume.",
+        });
+      else if (podOf(server))
         report("claim", {
           ...place,
           params: { name, user },
@@ -88,6 +97,24 @@ export const unwritableData = defineFileRule({
     }
   },
 });
+
+/** Whether a pod's mount is a hostPath, directly or through a PersistentVolume in the files. */
+function isOnNode(view: View, { kind, source }: Mount): boolean {
+  if (kind === "folder") return true;
+
+  const claim = objectNamed(view, "PersistentVolumeClaim", source.text);
+  const [volumeName, storageClass] = ["volumeName", "storageClassName"].map((key) =>
+    textAt(claim, "spec", key),
+  );
+  const isBound = (volume: YamlNode): boolean =>
+    volumeName === undefined
+      ? textAt(volume, "spec", "claimRef", "name") === source.text ||
+        (storageClass !== undefined && textAt(volume, "spec", "storageClassName") === storageClass)
+      : nameOf(volume) === volumeName;
+  return ofKind(objectsOf(view), "PersistentVolume").some(
+    (volume) => isBound(volume) && get(volume, "spec", "hostPath") !== undefined,
+  );
+}
 
 /** Returns the folder of Attu's database, which only Attu 3 has. */
 function attuFolders({ product, image, variables }: Workload): readonly string[] {

@@ -1,8 +1,27 @@
+import { chartNamed } from "../../catalog/charts/index.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import { productOf } from "../../catalog/products.ts";
+import { lineOf } from "../../catalog/version.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { peerName } from "../../model/replication.ts";
-import { dialledHosts } from "../dialled.ts";
+import { catalogVersion } from "../../read/cluster/cluster.ts";
+import { get, type YamlNode } from "../../read/node.ts";
+import { currentText } from "../../read/value.ts";
+import type { Store, View, Workload } from "../../read/view.ts";
+import { type Dialled, dialledHosts } from "../dialled.ts";
 import { within } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { namesOf, sharesLoopback } from "../view-queries.ts";
+import type { LintContext, SpanReport } from "../yaml.ts";
+
+const messages = {
+  own: message`the address "${"address"}" points to Milvus's own container, not to the external service`,
+  dialled: message`Milvus tries to reach ${"what"} at ${"host"}, but that address points to its own container`,
+  disabled: message`no ${"what"} is enabled, but Milvus needs one`,
+  role: message`only some roles have the address of ${"what"}, and the others will look for it in their own container`,
+};
+
+type Context = LintContext & { readonly report: SpanReport<typeof messages> };
 
 export const loopbackExternal = defineRule({
   code: "loopback-external",
@@ -11,10 +30,7 @@ export const loopbackExternal = defineRule({
   why: "Milvus would connect to its own container and never reach the service.",
   help: "Use a host name or address that can be reached from other containers.",
   source: "milvus-io/milvus#44300, #16844",
-  messages: {
-    own: message`the address "${"address"}" points to Milvus's own container, not to the external service`,
-    dialled: message`Milvus tries to reach ${"what"} at ${"host"}, but that address points to its own container`,
-  },
+  messages,
   examples: {
     wrong: 'external kafka "localhost:9092"',
     right: 'external kafka "host.docker.internal:9092"',
@@ -37,26 +53,95 @@ export const loopbackExternal = defineRule({
       right: {},
     },
     check(context) {
-      for (const { role, store, address, host, what } of dialledHosts(context)) {
-        if (!isOwnHost(host)) continue;
-        const variable = addressVariables[store.product] ?? "MINIO_ADDRESS";
-        context.report("dialled", {
-          at: address?.at ?? role.at,
-          component: store.product,
-          params: { what, host },
-          help: address?.at
-            ? undefined
-            : `Set ${variable} in \`${context.spell("variables", role)}\`.`,
-          // `helm --set` or a second values file may complete it, and another address may answer.
-          severity: role.isInstalled || store.addresses.length > 1 ? "warning" : undefined,
-        });
-      }
+      for (const dialled of dialledHosts(context))
+        if (isOwnHost(dialled.host)) reportOwnHost(context, dialled);
+        else reportRolesWithoutAddress(context, dialled);
     },
   },
 });
+
+function reportOwnHost(context: Context, { role, store, address, host, what }: Dialled): void {
+  const { view, roles, spell, report } = context;
+  const finding = {
+    at: address?.at ?? role.at,
+    component: store.product,
+    // `helm --set` or a second values file may complete it, and another address may answer.
+    severity: role.isInstalled || store.addresses.length > 1 ? "warning" : undefined,
+  } as const;
+  if (address?.at) report("dialled", { ...finding, params: { what, host } });
+  else if (view.chart && store.kind === "queue")
+    report("disabled", {
+      ...finding,
+      at: queueSwitchOf(view)?.keyAt ?? role.at,
+      params: { what: "message queue" },
+      why: "Milvus will look for Pulsar in its own container, and will never become ready.",
+      help: adviseQueue(view),
+    });
+  else {
+    const where = roles.length > 1 ? " of every role" : "";
+    const help = view.chart
+      ? `Set \`${store.kind === "metadata" ? "externalEtcd.endpoints" : "externalS3.host"}\`.`
+      : `Set ${variableOf(store)} in \`${spell("variables", role)}\`${where}.`;
+    report("dialled", { ...finding, params: { what, host }, help });
+  }
+}
+
+function pulsarSectionOf({ chart }: View): string {
+  return chartNamed(currentText(chart)).reads("pulsarv3", "enabled") ? "pulsarv3" : "pulsar";
+}
+
+function queueSwitchOf(view: View): YamlNode | undefined {
+  return get(view.root, pulsarSectionOf(view), "enabled");
+}
+
+function adviseQueue(view: View): string {
+  return (
+    `Set \`${pulsarSectionOf(view)}.enabled: true\`. To use a queue that already runs, turn on ` +
+    "`externalPulsar` or `externalKafka` instead, and give its address there."
+  );
+}
+
+/** The view has a setting if any role has it, so one role can hide that the others lack an address. */
+function reportRolesWithoutAddress(context: Context, { store, what }: Dialled): void {
+  const { view, roles, hasSettings, spell, report } = context;
+  const key = normalizeKey(
+    productOf(store.kind === "objects" ? "minio" : store.product)?.addressKey ?? "",
+  );
+  const at = view.settings.get(key)?.at;
+  if (!hasSettings || at === undefined || store.placement === "inside") return;
+
+  const { calls } = lineOf(catalogVersion(view.milvus));
+  const needsStore = ({ component }: Workload): boolean =>
+    store.kind === "metadata"
+      ? component !== "cdc"
+      : calls.some(({ from, to }) => from === component && to === store.kind);
+  const lacking = roles.filter(
+    (role) =>
+      needsStore(role) &&
+      !sharesLoopback(role) &&
+      view.roleSettings?.get(role.name)?.has(key) === false,
+  );
+  const [first] = lacking;
+  if (first === undefined) return;
+
+  const isQueueOfChart = view.chart !== undefined && store.kind === "queue";
+  report("role", {
+    at,
+    component: store.product,
+    params: { what },
+    severity: "warning",
+    help: isQueueOfChart
+      ? `Remove this setting, because it doesn't reach ${namesOf(lacking)}. ${adviseQueue(view)}`
+      : `Set ${variableOf(store)} in \`${spell("variables", first)}\` of ${namesOf(lacking)} too.`,
+  });
+}
 
 const addressVariables: Readonly<Record<string, string>> = {
   etcd: "ETCD_ENDPOINTS",
   pulsar: "PULSAR_ADDRESS",
   kafka: "KAFKA_BROKER_LIST",
 };
+
+function variableOf({ product }: Store): string {
+  return addressVariables[product] ?? "MINIO_ADDRESS";
+}

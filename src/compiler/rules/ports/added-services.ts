@@ -16,7 +16,10 @@ export interface AddedPort {
 }
 
 /** The ports of an installed workload to which a Service in the same folder leads. */
-export function addedPortsOf(context: LintContext, workload: Workload): readonly AddedPort[] {
+export function addedPortsOf(
+  context: Pick<LintContext, "view" | "beside">,
+  workload: Workload,
+): readonly AddedPort[] {
   if (!workload.isInstalled) return [];
   const ports = Object.entries(containerPorts[workload.product ?? ""] ?? {});
   return ofKind(objectsAround(context), "Service")

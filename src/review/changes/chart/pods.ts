@@ -2,7 +2,6 @@
  * Gives each workload of a chart the edits that reach its pods, and splits Pulsar and Kafka into their
  * StatefulSets.
  */
-import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import { countOf } from "../../../compiler/read/kubernetes/objects.ts";
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";
 import { imageOf, withDefaultRequests } from "../../../compiler/read/kubernetes/subcharts.ts";
@@ -70,24 +69,28 @@ export function withChartPods(
 
         const own = edits.filter(({ targets }) => targets?.includes(`pod:${pod}`));
         // With `chartVersion`, the operator installs another chart under the same name.
-        const start: Fields = workload.section ? { subchart: workload.section } : {};
-        return {
-          ...workload,
-          definition: own.reduce(
-            (tree, edit) =>
-              withValue(tree, edit.path, side === "before" ? edit.before : edit.after),
-            start,
-          ),
-        };
+        const definition: Tree = workload.section ? { subchart: workload.section } : {};
+        for (const edit of own) setValue(definition, edit.path, edit[side]);
+        return { ...workload, definition };
       });
     return { ...view, workloads };
   };
   return [convert(before, after, "before"), convert(after, before, "after")];
 }
 
-function withValue(tree: Fields, [key = "", ...rest]: readonly string[], value: unknown): Fields {
-  if (value === undefined) return tree;
-  return { ...tree, [key]: rest.length > 0 ? withValue(fieldsOf(tree[key]), rest, value) : value };
+interface Tree {
+  [key: string]: unknown;
+}
+
+/** No edit's path lies below that of another, so each section on the way is one that this function has made. */
+function setValue(tree: Tree, [key = "", ...rest]: readonly string[], value: unknown): void {
+  if (value === undefined) return;
+  if (rest.length === 0) tree[key] = value;
+  else {
+    if (!Object.hasOwn(tree, key))
+      Object.defineProperty(tree, key, { value: {}, enumerable: true });
+    setValue(tree[key] as Tree, rest, value);
+  }
 }
 
 export function splitIntoParts(whole: Workload): readonly Workload[] {

@@ -13,6 +13,7 @@ import { hasFeature, lineName } from "../../../compiler/catalog/version.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
+import { findCutOffServices, findLostAddresses } from "../addresses.ts";
 import { optionalParts } from "../chart/pods.ts";
 import { type ComponentChange, changedReplicaCounts, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
@@ -187,16 +188,23 @@ const movedAddress = defineChange({
     before: "standalone < milvus 2.6.27 >",
     after: "standalone < milvus 2.6.27; expose client 19531 >",
   },
-  find: ({ before, after, isOtherInstallation }) =>
-    isOtherInstallation
-      ? []
-      : before.addresses
-          .filter((address) => !isStillPublished(address, after))
-          .map((address) => ({
-            subjects: topic(address),
-            message: `Milvus will no longer be reachable ${describeAddress(address)}`,
-            causes: [["publications", ""]],
-          })),
+  find({ before, after, isOtherInstallation }) {
+    if (isOtherInstallation) return [];
+
+    const causes = [["publications", ""]] as const;
+    return [
+      ...findLostAddresses(before, after).map((address) => ({
+        subjects: topic(address),
+        message: `Milvus will no longer be reachable ${describeAddress(address)}`,
+        causes,
+      })),
+      ...findCutOffServices(before, after).map(({ name, at }) => ({
+        ...about(name, "will no longer reach Milvus at the address that it uses"),
+        at,
+        causes,
+      })),
+    ];
+  },
 });
 
 /** Words an entry of `View.addresses`, such as `127.0.0.1:19530` or `Service proxy, port 19530`. */
@@ -210,16 +218,6 @@ function describeAddress(address: string): string {
   return /^(?:Ingress|Gateway) /.test(address)
     ? `through the ${address.replace(" ", " host ")}`
     : `on host port ${address}`;
-}
-
-/**
- * Whether clients can go on using an address. A host port on all addresses is also on 127.0.0.1, and a Service that
- * becomes a load balancer keeps its node port.
- */
-export function isStillPublished(address: string, { addresses }: View): boolean {
-  const port = address.replace(/^[\d.]+:/, "");
-  const balancer = address.replace(/node port \d+$/, "load balancer");
-  return [address, balancer, port, `0.0.0.0:${port}`].some((wider) => addresses.includes(wider));
 }
 
 const movedSegments = defineChange({

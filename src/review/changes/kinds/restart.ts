@@ -12,6 +12,7 @@ import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { itemsAt, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
+import { isStillPublished } from "../addresses.ts";
 import { type ComponentChange, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { findEditedSettings } from "../mounted-settings.ts";
@@ -27,7 +28,6 @@ import {
   findRemovedComponents,
   findScaledRoles,
   isInterrupted,
-  isStillPublished,
   losesQueryNodes,
   stopsRole,
 } from "./outage.ts";

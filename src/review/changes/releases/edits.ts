@@ -70,6 +70,7 @@ export function editsOfObject(
   const [old, now] = [fieldsOfObject(before), fieldsOfObject(after)];
   const edits = [...new Set([...now.keys(), ...old.keys()])]
     .filter((key) => !isSame(old.get(key)?.value, now.get(key)?.value))
+    .filter((key) => key !== "metadata.namespace" || deploys === "chart" || !leavesObjects(before))
     .map((key) => ({ key, node: now.get(key), rule: ruleOfField(kind, key, deploys) }));
   const warnings = edits.flatMap(({ rule }) =>
     rule?.verdict === "warning"
@@ -80,6 +81,11 @@ export function editsOfObject(
     .filter(({ rule }) => rule === undefined || rule.verdict === "unexplained")
     .map(({ key, node }) => ({ key, at: node ? (node.keyAt ?? node.at) : start }));
   return { changes, warnings: uniqueNotices(warnings), unexplained };
+}
+
+/** Whether the deployed objects stay if this one is deleted, so that a successor can take them over. */
+function leavesObjects(object: ToolObject): boolean {
+  return kindOf(object) === "Application" && cascadeOf(object) === undefined;
 }
 
 /**

@@ -3,10 +3,11 @@ import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { siloImage } from "../../../compiler/catalog/stores/withdrawn-images.ts";
 import type { PulledImage } from "../../../compiler/read/images.ts";
-import { itemsAt, textAt } from "../../../compiler/read/node.ts";
+import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
+import { overlapsInUpdate } from "../../../compiler/rules/containers/overlapping-update.ts";
 import { replaceWithin, Unfixable } from "../editor.ts";
-import { type FieldEdit, refuseVariable } from "../fixer.ts";
+import { type FieldEdit, refuseVariable, setEntries } from "../fixer.ts";
 
 export function changeContainer(
   view: View,
@@ -33,12 +34,25 @@ export function changeContainer(
     edits: [edit],
   });
 
+  // Otherwise, the rollout of the new image would wait for ever for the old pod's volume.
+  const spec = get(workload.node, "spec");
+  const needsRecreate = overlapsInUpdate(view, workload);
+  if (needsRecreate && get(spec, "strategy"))
+    throw new Unfixable(
+      `the rolling update of "${workload.name}" would hang, so first set \`strategy: { type: Recreate }\``,
+    );
+
   const call = image === siloImage ? findCallOfMinio(pulled) : undefined;
   return [
     field(at, replaceWithin(at, pulled.image, image)),
     ...(call ? [field(call, replaceWithin(call, minioProgram, "silo"))] : []),
+    ...(spec && needsRecreate
+      ? [{ path, replaces, at: spec.at, edits: setEntries(spec, recreate) }]
+      : []),
   ];
 }
+
+const recreate = { strategy: { type: "Recreate" } };
 
 /** The program before `server`, or as the whole word of a list. */
 const minioProgram =

@@ -8,6 +8,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import { listeningOf } from "../../../compiler/rules/listening.ts";
 import { namesOf } from "../../../compiler/rules/view-queries.ts";
+import { isShortLived } from "../../check/minor.ts";
 import { addItems, noCaution, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
@@ -19,19 +20,12 @@ import {
   setEntries,
 } from "../fixer.ts";
 
-/** Words in a path that mark a stack which should not come back after a reboot. */
-const shortLived = new RegExp(
-  "(?<![a-z])(?:(?:test|example|sample|demo|tutorial|fixture|benchmark)s?|testing|testdata|" +
-    "e2e|integration|smoke|bench|quickstart|ci|cicd|github|gitlab|circleci|buildkite|jenkins)(?![a-z])",
-  "i",
-);
-
 function refuseShortLived(
   { view, environment, pathInRepository }: FixContext,
   file: SourceFile,
 ): void {
   if (environment === "production") return;
-  if (environment === "test" || shortLived.test(pathInRepository(file)))
+  if (environment === "test" || isShortLived(pathInRepository(file)))
     throw new Unfixable(
       "this looks like a stack for tests, CI or examples, which shouldn't restart after a reboot",
     );

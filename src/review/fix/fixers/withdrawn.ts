@@ -13,6 +13,7 @@ import { listWithdrawnImages, type WithdrawnImage } from "../../../compiler/read
 import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
+import { overlapsInUpdate } from "../../../compiler/rules/containers/overlapping-update.ts";
 import { namesOf } from "../../../compiler/rules/view-queries.ts";
 import { Unfixable } from "../editor.ts";
 import { type FieldEdit, type Fixer, isSameSpan } from "../fixer.ts";
@@ -52,8 +53,11 @@ export const fixUnavailableImage: Fixer = ({ view, finding, marks, isDisposable 
 
   const names = namesOf([...new Set(users.map(({ workload }) => workload))]);
   const isOperatorsMinio = view.target === "operator" && originOf(image) === "minio";
+  const strategy = users.some(({ workload }) => overlapsInUpdate(view, workload))
+    ? ", with the strategy Recreate"
+    : "";
   return {
-    title: `use ${successor} for ${names}${isOperatorsMinio ? describeOperators(successor) : ""}`,
+    title: `use ${successor} for ${names}${isOperatorsMinio ? describeOperators(successor) : strategy}`,
     warning: describeRisk(view, marked, successor),
     fields: users.flatMap((user) => replaceImage(view, user, successor)),
   };

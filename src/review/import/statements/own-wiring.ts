@@ -2,7 +2,7 @@
 
 import { environmentName } from "../../../compiler/catalog/configuration.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
-import { get, textAt } from "../../../compiler/read/node.ts";
+import { entriesAt, get, itemsAt, textAt } from "../../../compiler/read/node.ts";
 import { isWithin, normalPath } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import { type Mount, settingOf, storeOf, type Workload } from "../../../compiler/read/view.ts";
@@ -16,12 +16,19 @@ export function keptSwitches(draft: Draft): Maybe[] {
   const { view, sharing } = draft;
   if (sharing === undefined) return [];
 
-  const addresses = view.stores.map(({ product, placement }) => {
+  const addresses = view.stores.map(({ product, placement, workloads }) => {
     const key = productOf(product)?.addressKey;
     const value = key === undefined ? undefined : settingOf(view, key);
     // The emitted stores listen on their usual ports.
     if (!key || !value || placement !== "deployed" || !/:(?:2379|9000)$/.test(currentText(value)))
       return undefined;
+
+    // The store's other names become fixed aliases, so the address must not go on following the checkout.
+    const [host] = currentText(value)
+      .replace(/^\w+:\/\//, "")
+      .split(":");
+    const servers = view.workloads.filter(({ name }) => workloads.includes(name));
+    if (servers.some((server) => server.name !== host && hasVariableName(server))) return undefined;
 
     const argument = sharedReference(draft, value, currentText(value));
     return argument !== undefined && statement(`${environmentName(key)} ${argument}`, value.at);
@@ -31,6 +38,11 @@ export function keptSwitches(draft: Draft): Maybe[] {
     ...addresses,
     login && statement(`COMMON_SECURITY_AUTHORIZATIONENABLED env ${login.name} "${login.isOn}"`),
   ];
+}
+
+function hasVariableName({ node }: Workload): boolean {
+  const aliases = entriesAt(node, "networks").flatMap(([, network]) => itemsAt(network, "aliases"));
+  return [get(node, "hostname"), ...aliases].some((name) => textAt(name)?.includes("$"));
 }
 
 /** Returns the statements that keep the owner's file for the embedded etcd, with its quota and timeouts. */

@@ -162,7 +162,11 @@ function manifestOf(path: string, text: string): Manifest {
     deploysStore(text) ||
     kustomization.test(path) ||
     /^kind: *["']?NetworkPolicy/m.test(text);
-  return { path, names: words(objectName), apps: words(appLabel), isRelevant };
+  // An Application deploys the manifests. They don't refer to it, even if it has the name of their namespace.
+  const isApplication = words(/^kind: *["']?(\w+)/gm).every((kind) =>
+    kind.startsWith("Application"),
+  );
+  return { path, names: isApplication ? [] : words(objectName), apps: words(appLabel), isRelevant };
 }
 
 /** Groups the folders. Siblings such as proxy/ and querynode/ form one group if no role of Milvus occurs twice. */

@@ -5,7 +5,7 @@
 
 import type { Files } from "../../../base/host/host.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { chartOfMilvus } from "../../../compiler/read/find/signs.ts";
+import { chartOfMilvus, hasNestedResource } from "../../../compiler/read/find/signs.ts";
 import type { ListedFolder } from "../files/walk.ts";
 
 export interface Landmarks {
@@ -66,7 +66,8 @@ export function addLandmark(landmarks: Landmarks, source: SourceFile): void {
   if (isYaml && store.test(text)) landmarks.stores.push(source);
   // YAML with `{{` that names Milvus' chart counts as a template, because the search skips it if it is invalid.
   const isTemplate = isYaml
-    ? text.includes("{{") && chartOfMilvus.test(text)
+    ? (text.includes("{{") && chartOfMilvus.test(text)) ||
+      (text.includes("milvus.io/") && hasNestedResource(text))
     : /milvus/i.test(text) && !name.includes(".tfvars");
   if (isTemplate) landmarks.templates.push(source);
 }

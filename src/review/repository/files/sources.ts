@@ -5,6 +5,7 @@ import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { listEntries } from "../../../base/host/entries.ts";
 import { type Files, type Reading, UsageError } from "../../../base/host/host.ts";
 import { isInside, isWrittenInside, repositoryOf, staysInside } from "../../../base/host/paths.ts";
+import type { ByteOrderMark } from "../../../base/text/decode.ts";
 import { type Load, type SourceFile, spanOf } from "../../../base/text/source.ts";
 import { syntaxCodes } from "../../../compiler/syntax/diagnostics.ts";
 
@@ -198,6 +199,21 @@ export function topOf(files: Files, operand: string, root: string | undefined): 
   return root === undefined ? (repositoryOf(files, own) ?? own) : own;
 }
 
+/** Returns a file's Git repository. Without one, it is the current folder if that has the file, or the file's folder. */
+export function projectAround(host: Files, file: SourceFile, root: string | undefined): string {
+  const { paths, cwd } = host;
+  const folder = paths.resolve(cwd, paths.dirname(file.name));
+  const top = topOf(host, folder, root);
+
+  const isRepository = root !== undefined || host.kindOf(paths.join(top, ".git")) !== "nothing";
+  const isBelowHere = isInside(host, folder, cwd) && paths.dirname(cwd) !== cwd;
+  return paths.relative(cwd, !isRepository && isBelowHere ? cwd : top) || ".";
+}
+
+export function pathFrom({ paths, cwd }: Files, folder: string, { name }: SourceFile): string {
+  return paths.relative(paths.resolve(cwd, folder), paths.resolve(cwd, name));
+}
+
 export function problemOf(reading: Exclude<Reading, { kind: "text" }>): string {
   if (reading.kind === "failed") return reading.reason;
   return reading.kind === "large" ? "it is larger than 4 MiB" : "it is not UTF-8 text";
@@ -207,4 +223,10 @@ export function problemOf(reading: Exclude<Reading, { kind: "text" }>): string {
 export function contentOf(host: Files, path: string): string | undefined {
   const reading = host.read(path);
   return reading.kind === "text" || reading.kind === "binary" ? reading.text : undefined;
+}
+
+/** Returns the byte order mark that a file starts with. Its text doesn't have the mark. */
+export function byteOrderMarkOf(host: Files, path: string): ByteOrderMark | undefined {
+  const reading = host.read(path);
+  return reading.kind === "text" ? reading.byteOrderMark : undefined;
 }

@@ -1,6 +1,7 @@
 /** Finds a deployment's inputs (see input.ts) in local charts: a parent chart, a copy of Milvus' or a custom one. */
 
 import { spanOf } from "../../../base/text/source.ts";
+import { isArgo } from "../../../compiler/read/kubernetes/tool-object.ts";
 import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
 import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { outlineOf } from "../../../compiler/read/outline.ts";
@@ -42,7 +43,42 @@ export function chartInputs(subject: Subject): ChartInputs {
   const { tree, main, installation } = subject;
   const file = installation ? undefined : chartAround(tree, main);
   const own = file && (parentChart(subject, file, undefined) ?? ownChart(tree, file));
-  return own ? withParents(subject, [own]) : { inputs: [], routes: [] };
+  if (!own) return { inputs: [], routes: [] };
+
+  const all = withParents(subject, [own]);
+  return subject.view ? withoutPlainManifests(subject, own, all) : all;
+}
+
+/**
+ * A template without any action is a plain manifest, which the reader compares. If the chart has no other input, its
+ * own name and that of the release don't reach Milvus.
+ */
+function withoutPlainManifests(
+  { tree, read }: Subject,
+  chart: Chart,
+  { inputs, routes }: ChartInputs,
+): ChartInputs {
+  const templates = tree.beside(chart.file, "templates");
+  const isPlain = ({ files: [path = ""] }: Input): boolean =>
+    read.has(path) && tree.isWithin(path, templates) && !tree.source(path)?.text.includes("{{");
+  const isChartName = ({ files }: Input, { path }: InputEntry): boolean =>
+    files[0] === chart.file && path[0] === "name";
+  const isStatic = inputs.every(
+    (input) => isPlain(input) || input.entries.every((entry) => isChartName(input, entry)),
+  );
+
+  const covered = inputs.map((input) => ({
+    ...input,
+    entries: input.entries.map((entry) =>
+      isStatic || isPlain(input) ? { ...entry, coverage: "always" as const } : entry,
+    ),
+  }));
+  // Helm uninstalls a release whose name changes, but Argo CD only uses the name to render the chart.
+  const withoutName = (route: Route): Route =>
+    isStatic && route.controllers?.[0] && isArgo(route.controllers[0])
+      ? { ...route, entries: route.entries.filter(({ path }) => path.join() !== "releaseName") }
+      : route;
+  return { inputs: covered, routes: routes.map(withoutName) };
 }
 
 /** Adds the charts that have the last one as a dependency. Only the outermost is installed, and can be rendered. */

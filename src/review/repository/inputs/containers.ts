@@ -1,6 +1,7 @@
 /** Finds the inputs (see input.ts) of containers: mounted files, Dockerfiles, and the arguments of a store. */
 
 import { spanOf } from "../../../base/text/source.ts";
+import { instructionsFor } from "../../../compiler/read/dockerfile.ts";
 import type { Leaf } from "../../../compiler/read/leaves.ts";
 import { get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -78,12 +79,19 @@ function buildInputs(
   if (build === undefined) return [];
   const context = tree.beside(fileWith(build), textAt(build) ?? textAt(build, "context") ?? ".");
   const file = tree.paths.resolve(context, textAt(build, "dockerfile") ?? "Dockerfile");
-  return dockerfileInputs(tree, file, context);
+  return dockerfileInputs(tree, file, context, textAt(build, "target"));
 }
 
-/** The instructions of a Dockerfile, and the files that it copies. */
-export function dockerfileInputs(tree: Tree, file: string, context: string): readonly Input[] {
-  const leaves = instructionsOf(tree, file);
+type Target = Parameters<typeof instructionsFor>[1];
+
+/** The instructions that build the target stage of a Dockerfile, and the files that they copy. */
+export function dockerfileInputs(
+  tree: Tree,
+  file: string,
+  context: string,
+  target: Target,
+): readonly Input[] {
+  const leaves = instructionsOf(tree, file, target);
   const copied = leaves
     .filter(({ path, value }) => /^(?:COPY|ADD)$/.test(path[0] ?? "") && !value.includes("--from="))
     .flatMap(({ value }) =>
@@ -114,13 +122,11 @@ function weighInstruction({ path, value }: Leaf): Weight {
   return keyWeight(rest.length > 0 ? rest : path);
 }
 
-function instructionsOf(tree: Tree, file: string): readonly Leaf[] {
+function instructionsOf(tree: Tree, file: string, target: Target): readonly Leaf[] {
   const source = tree.source(file);
   if (source === undefined) return [];
-  const matches = source.text.matchAll(/^[ \t]*([A-Za-z]+)[ \t]+((?:.*\\\r?\n)*.*)/gm);
-  return [...matches].flatMap(({ index, 1: word = "", 2: rest = "" }) => {
-    const [instruction, text] = [word.toUpperCase(), rest.replace(/\s*\\\r?\n\s*/g, " ").trim()];
-    const at = spanOf(source, index, index + word.length);
+  return instructionsFor(source.text, target).flatMap(({ name: instruction, text, start }) => {
+    const at = spanOf(source, start, start + instruction.length);
     const pairs = /^(?:ENV|ARG)$/.test(instruction)
       ? [...text.matchAll(/(?<=^| )([\w.]{1,80})=("[^"]*"|\S*)/g)]
       : [];

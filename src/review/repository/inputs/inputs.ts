@@ -1,6 +1,7 @@
 /** Collects all inputs (see input.ts) of a subject, which is the old or the new version of one deployment. */
 
 import { isEdited, readStamp } from "../../../compiler/emit/stamp.ts";
+import { mentionsMilvus } from "../../../compiler/read/find/signs.ts";
 import { isObject } from "../../../compiler/read/kubernetes/objects.ts";
 import { leavesIn } from "../../../compiler/read/leaves.ts";
 import { itemsAt, textAt } from "../../../compiler/read/node.ts";
@@ -69,7 +70,10 @@ function unreadInputs(subject: Subject, isCovered: boolean): readonly Input[] {
     return [{ id: "own", files: [main], entries, controllers: object ? [object] : [] }];
   }
   if (isCovered) return [];
-  if (dockerfileName.test(main)) return dockerfileInputs(tree, main, tree.paths.dirname(main));
+  if (dockerfileName.test(main))
+    return dockerfileInputs(tree, main, tree.paths.dirname(main), ({ text }) =>
+      mentionsMilvus(text),
+    );
   const entries = templateEntries(tree, main);
   const files =
     format === "template"

@@ -1,6 +1,10 @@
 /** Picks the entries (see input.ts) of a template that concern Milvus, and skips other services and objects. */
 
-import { chartOfMilvus, deploysMilvus } from "../../../compiler/read/find/signs.ts";
+import {
+  chartOfMilvus,
+  deploysMilvus,
+  hasNestedResource,
+} from "../../../compiler/read/find/signs.ts";
 import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import type { Tree } from "../files/tree.ts";
@@ -14,6 +18,7 @@ export function namesMilvus(text: string): boolean {
   const code = text.replace(/^\s*(?:#|\/\/).*/gm, "");
   return (
     [chartOfMilvus, image, resource].some((one) => one.test(code)) ||
+    hasNestedResource(code) ||
     deploysMilvus({ name: "", text: code })
   );
 }

@@ -48,9 +48,10 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
   if (proof.obstacles.length > 0) return proof.obstacles;
 
   // The old file may hold passwords.
-  const copies = edited.map(({ copy, replaces }) => ({
+  const copies = edited.map(({ copy, path, replaces }) => ({
     path: copy,
     text: replaces,
+    copyOf: path,
     isPrivate: true,
   }));
   const up = upCommand(request);
