@@ -1,10 +1,12 @@
 /** The interface through which the CLI accesses files, the terminal, Git and the clock. */
 
-import type { ByteOrderMark } from "../text/decode.ts";
-
 /** The result of reading a file. Failures are returned, not thrown, because a misspelled name is to be expected. */
 export type Reading =
-  | { readonly kind: "text"; readonly text: string; readonly byteOrderMark?: ByteOrderMark }
+  | {
+      readonly kind: "text";
+      readonly text: string;
+      readonly byteOrderMark?: "utf-8" | "utf-16le" | "utf-16be";
+    }
   /** Not UTF-8. `text` has replacement characters, and `offset` is the position of the first invalid byte in it. */
   | { readonly kind: "binary"; readonly text: string; readonly offset: number }
   /** Larger than the limit. The file has at least `bytes` bytes. */

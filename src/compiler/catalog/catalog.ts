@@ -293,8 +293,12 @@ export interface Product {
   readonly console?: string;
   /** Names of compatible images that accept the same settings, such as `pulsar-all` for `pulsar`. */
   readonly otherImages?: readonly string[];
-  /** The oldest release of the product that Milvus 2.2 or later was shipped or tested with. */
-  readonly oldest?: { readonly release: string; readonly source: string };
+  /** The oldest release of the product that Milvus was shipped or tested with. `byLine` has the exceptions. */
+  readonly oldest?: {
+    readonly release: string;
+    readonly byLine?: Readonly<Record<string, string>>;
+    readonly source: string;
+  };
   /** Keys of milvus.yaml that are set by selecting this product. */
   readonly managedKeys: readonly string[];
   /** The key in `managedKeys` that holds the product's address. */

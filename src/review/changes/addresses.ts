@@ -44,7 +44,7 @@ export function isStillPublished(address: string, { addresses }: Pick<View, "add
 
 /** Returns the Compose services that still dial a name or a port that Milvus no longer has. */
 export function findCutOffServices(before: View, after: View): readonly Workload[] {
-  if (before.target !== "compose") return [];
+  if (!isOnOneHost(before)) return [];
 
   const clients = before.neighbours.filter((service) => reachesMilvus(service, before));
   const names = before.workloads.filter(servesClients).flatMap(({ hosts }) => hosts);
@@ -87,6 +87,10 @@ function reachesMilvus(service: Workload, view: View): boolean {
     );
 }
 
+function isOnOneHost({ place }: View): boolean {
+  return place.project !== undefined;
+}
+
 function storesIn({ stores, workloads }: View): readonly Workload[] {
   const names = stores.flatMap((store) => store.workloads);
   return workloads.filter(({ name, product }) => product !== "milvus" && names.includes(name));
@@ -102,7 +106,7 @@ function isForClients(port: number, role: Workload, view: View): boolean {
 /** Returns the addresses that lead to the port on which Milvus serves its clients. */
 function listClientAddresses(view: View): readonly string[] {
   const roles = view.workloads.filter(servesClients);
-  if (view.target === "compose")
+  if (isOnOneHost(view))
     return roles.flatMap((role) =>
       role.ports.filter(({ target }) => isForClients(target, role, view)).flatMap(nameHostPort),
     );
@@ -146,8 +150,7 @@ function listInstalledAddresses(role: Workload, view: View): readonly string[] {
 
 /** Returns the addresses that lead to any port of these workloads. */
 function listAddressesOf(workloads: readonly Workload[], view: View): readonly string[] {
-  if (view.target === "compose")
-    return workloads.flatMap(({ ports }) => ports).flatMap(nameHostPort);
+  if (isOnOneHost(view)) return workloads.flatMap(({ ports }) => ports).flatMap(nameHostPort);
 
   const hosts = workloads.flatMap((workload) => workload.hosts);
   const routes = routeKinds

@@ -163,12 +163,29 @@ export function withStandInChart(snapshot: Snapshot, other: Snapshot): Snapshot 
     return { ...snapshot, found: { ...found, reading } };
   }
 
+  // The file has only moved to where a helmfile or the like tells its chart.
+  const named = other.found?.reading?.given.chart;
+  if (
+    named &&
+    found?.reading &&
+    !found.whole &&
+    found.view?.isChartAssumed &&
+    isMoved(found, other.found)
+  ) {
+    const reading = { ...found.reading, given: { ...found.reading.given, chart: named } };
+    return { ...snapshot, found: { ...found, reading } };
+  }
+
   const version = other.found?.whole?.given.chart;
   const isVariable = /\$|\{\{/.test(found?.release?.installation?.version ?? "");
   if (!isVariable || !version || found?.whole === undefined) return snapshot;
 
   const given = { ...found.whole.given, chartLimit: { version, isArchived: false } };
   return { ...snapshot, found: { ...found, whole: { ...found.whole, given } } };
+}
+
+function isMoved({ sources: [own] }: FoundDeployment, other: FoundDeployment | undefined): boolean {
+  return other?.sources[0].text === own.text && other.sources[0].name !== own.name;
 }
 
 /** Whether the values have a tag such as `nightly`, which says nothing about their chart. */

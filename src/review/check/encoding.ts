@@ -1,11 +1,9 @@
 /** Finds the UTF-16 files that milvusc can read, but the tool that deploys them can't. kubectl reads them well. */
-import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { type SourceFile, spanOf } from "../../base/text/source.ts";
+import type { SourceFile } from "../../base/text/source.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { syntaxCodes } from "../../compiler/syntax/diagnostics.ts";
 import type { LintResult } from "../lint/lint.ts";
-import { byteOrderMarkOf } from "../repository/files/sources.ts";
+import { byteOrderMarkOf, unusableEncoding } from "../repository/files/sources.ts";
 import type { CheckRun } from "./run.ts";
 
 interface Limit {
@@ -61,12 +59,6 @@ export function findUnusableEncodings(result: LintResult, run: CheckRun): readon
         const path = run.sources.pathOf(file);
         return path !== undefined && encodings.includes(byteOrderMarkOf(run.host, path) ?? "");
       })
-      .map((file) => ({
-        ...diagnosticOf("invalid-encoding", syntaxCodes["invalid-encoding"], "tool", {
-          at: spanOf(file, 0, 0),
-          params: { tool },
-        }),
-        why,
-      })),
+      .map((file) => unusableEncoding(file, tool, why)),
   );
 }

@@ -1,4 +1,4 @@
-/** Keeps the report of YAML files short: what a finding keeps in a folder, and which findings share one line or block. */
+/** Keeps the report of YAML files short: which findings are minor, which need no excerpt, and which share one block. */
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { flagAt } from "../../compiler/read/node.ts";
 import type { View } from "../../compiler/read/view.ts";

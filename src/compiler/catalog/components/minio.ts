@@ -128,6 +128,9 @@ export const minio: Product = objectServer({
   }),
   oldest: {
     release: "RELEASE.2023-03-20T20-16-18Z",
-    source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml @2.2.16",
+    byLine: { "2.2": "RELEASE.2022-03-17T06-34-49Z" },
+    source:
+      "milvus-io/milvus deployments/docker/standalone/docker-compose.yml @2.2.16; " +
+      "zilliztech/milvus-helm charts/milvus/values.yaml, charts 3.0.17 to 4.0.12",
   },
 });

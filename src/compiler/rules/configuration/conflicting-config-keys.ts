@@ -1,4 +1,5 @@
 import { once } from "../../../base/text/once.ts";
+import type { Span } from "../../../base/text/source.ts";
 import { keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { valuesByKey } from "../../catalog/data-names.ts";
 import { ranges, relations } from "../../catalog/keys/checks.ts";
@@ -6,6 +7,7 @@ import { type KeyValues, keyValues } from "../../catalog/keys/values.ts";
 import { isPublicSetting } from "../../catalog/public-values.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
+import type { View } from "../../read/view.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -70,9 +72,21 @@ export const conflictingConfigKeys = defineRule({
     via: "program",
     needs: ["version", "settings"],
     isTolerated: true,
+    unless: ({ primary }, view) => isTimeTickSwitch(primary, view) && isCdcTarget(view),
     examples: {
       wrong: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 50" },
       right: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 85" },
     },
   },
 });
+
+function isTimeTickSwitch({ source, start }: Span, view: View): boolean {
+  const { at, value } = view.settings.get(normalizeKey("common.ttMsgEnabled")) ?? {};
+  return [at, value?.at].some((span) => span?.source === source && span.start === start);
+}
+
+/** Only the files' names and words can tell that Milvus-CDC writes to this cluster. */
+function isCdcTarget({ files }: View): boolean {
+  const sign = /(?<![a-z])(?:cdc|downstream|standby|secondary|target)(?![a-z])/i;
+  return files.some(({ source }) => sign.test(source.name) || /\bcdc\b/i.test(source.text));
+}

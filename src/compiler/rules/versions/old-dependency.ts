@@ -9,12 +9,13 @@ import { adviceForImage } from "./image-changes.ts";
 export const oldDependency = defineRule({
   code: "old-dependency",
   severity: "warning",
-  summary: "a data store's image is older than any version that Milvus has been used with",
-  why: "No Milvus release was published or tested with this version.",
+  summary: "a data store's image is older than any that your Milvus version was published with",
+  why: "The official Compose files and Helm charts for your Milvus version have a newer one.",
   help: "Use a newer version, or remove the setting so that milvusc picks one that suits your Milvus version.",
   source: products.flatMap(({ oldest }) => oldest?.source ?? []).join("; "),
   messages: {
-    old: message`${"product"} ${"release"} is older than ${"least"}, the oldest version that Milvus has been used with`,
+    old: message`${"product"} ${"release"} is older than ${"least"}, the oldest that
+      this Milvus version is known to work with`,
   },
   examples: {
     wrong: 'milvus 2.5.27; storage etcd { image "quay.io/coreos/etcd:v3.4.27" }',
@@ -28,16 +29,18 @@ export const oldDependency = defineRule({
       const release = releaseOf(image);
       // An image that is not named after its product is a custom build, so skip it.
       if (oldest === undefined || imageName(image) !== product) continue;
-      if (isReleaseAtLeast(release, oldest.release)) continue;
+      const least = oldest.byLine?.[line] ?? oldest.release;
+      if (isReleaseAtLeast(release, least)) continue;
       report("old", {
         at: ["components", name, "image"],
-        params: { product, release, least: oldest.release },
+        params: { product, release, least },
         ...adviceForImage(component, imageOf(product as ImageName, line), remove("the setting")),
       });
     }
   },
   yaml: {
     via: "program",
+    needs: ["version"],
     help: "Use a newer version.",
     examples: {
       wrong: { etcd: "image: quay.io/coreos/etcd:v3.3.8" },

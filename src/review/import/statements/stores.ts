@@ -82,7 +82,9 @@ function external(draft: Draft, store: Store): Statement {
         span: address.at ?? draft.view.workloads.find(({ product }) => product === "milvus")?.at,
         help: "Set the address that Milvus really uses. Inside a container, localhost means that container itself.",
       });
-    const host = text ?? `${store.product}.invalid:443`;
+    // `missing-value` reports an address without a port, and the other rules can run with any.
+    const lacksPort = draft.isCheck && text !== undefined && /^[\w.-]+$/.test(text);
+    const host = lacksPort ? `${text}:443` : (text ?? `${store.product}.invalid:443`);
     if (account && !host.includes(".blob.")) return quoted(`${account}.blob.${host}`);
     return host.split(",").map(quoted).join(", ");
   });

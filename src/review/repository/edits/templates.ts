@@ -7,6 +7,7 @@
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { asDeleted, type Difference, newClusterNote } from "../../changes/difference.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
+import { dockerfileName } from "../files/walk.ts";
 import { chartInputs } from "../inputs/charts.ts";
 import { templatesIn } from "../inputs/inputs.ts";
 import { chartAround, chartOfTemplate } from "../inputs/neighbourhood.ts";
@@ -132,7 +133,10 @@ function templateDeployments(
     });
   return [
     ...current,
-    ...gone.map((id) => templateDeployment(trees[0], id, [old.get(id) ?? none, none])),
+    // A Dockerfile has no data. If a service still builds it, that service reports it.
+    ...gone
+      .filter((id) => !dockerfileName.test(id))
+      .map((id) => templateDeployment(trees[0], id, [old.get(id) ?? none, none])),
   ];
 }
 

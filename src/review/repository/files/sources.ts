@@ -1,6 +1,6 @@
 /** Reads the files named on the command line and their imports, each once. Refuses imports outside the root folder. */
 
-import { createReport } from "../../../base/diagnostics/define.ts";
+import { createReport, diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { listEntries } from "../../../base/host/entries.ts";
 import { type Files, type Reading, UsageError } from "../../../base/host/host.ts";
@@ -199,7 +199,7 @@ export function topOf(files: Files, operand: string, root: string | undefined): 
   return root === undefined ? (repositoryOf(files, own) ?? own) : own;
 }
 
-/** Returns a file's Git repository. Without one, it is the current folder if that has the file, or the file's folder. */
+/** Returns a file's Git repository. Without one, it is the current folder if that has the file, or the file's own. */
 export function projectAround(host: Files, file: SourceFile, root: string | undefined): string {
   const { paths, cwd } = host;
   const folder = paths.resolve(cwd, paths.dirname(file.name));
@@ -212,6 +212,15 @@ export function projectAround(host: Files, file: SourceFile, root: string | unde
 
 export function pathFrom({ paths, cwd }: Files, folder: string, { name }: SourceFile): string {
   return paths.relative(paths.resolve(cwd, folder), paths.resolve(cwd, name));
+}
+
+/** Returns the error for a UTF-16 file that milvusc can read, but the tool that deploys it can't. */
+export function unusableEncoding(file: SourceFile, tool: string, why: string): Diagnostic {
+  const details = { at: spanOf(file, 0, 0), params: { tool } };
+  return {
+    ...diagnosticOf("invalid-encoding", syntaxCodes["invalid-encoding"], "tool", details),
+    why,
+  };
 }
 
 export function problemOf(reading: Exclude<Reading, { kind: "text" }>): string {

@@ -21,13 +21,28 @@ export function valuesInputs(subject: Subject): readonly Input[] {
     // The files that a program names with `values` are compared through its output.
     .filter((path) => !(emitted && read.has(path)));
   if (!beside.some((path) => tree.changed.has(path))) return [];
-  const others = beside.filter((path) => path !== main && setsChartKeys(leavesOfFile(tree, path)));
+  const isNamed = (path: string) => /milvus/i.test(tree.paths.basename(path));
+  const others = beside.filter((path) => {
+    const leaves = path === main ? [] : leavesOfFile(tree, path);
+    // If Milvus' values need its name, the folder also has those of other charts.
+    return (
+      setsChartKeys(leaves) && (!isNamed(main) || isNamed(path) || leaves.some(isOnlyOfMilvus))
+    );
+  });
   const all = emitted ? others : [main, ...others];
   const changed = (paths: readonly string[]) => paths.filter((path) => tree.changed.has(path));
   return [
     ...changed(others).map((path) => fileInput(tree, path)),
     ...changed(all).map((path) => dormantInput(tree, path, [main, ...others])),
   ];
+}
+
+/** Many charts have a section `proxy`, `ingress` or `service`, but hardly one of these. */
+function isOnlyOfMilvus({ path }: Leaf): boolean {
+  const ofStores = /^(?:etcd|minio|external|pulsar|kafka|woodpecker|streaming)/;
+  const ofRoles =
+    /^(?:cluster|standalone|extraConfigFiles|customConfigMap|\w+(?:Node|Coordinator)|image\.all)/;
+  return [ofStores, ofRoles].some((section) => section.test(path.join(".")));
 }
 
 /** Tells whether Milvus' chart reads most of these keys. Other charts share a few, such as `ingress`. */
