@@ -1,5 +1,5 @@
 /** Tells, before any rule has run, whether a changed file may concern a deployment. */
-import type { Files } from "../../base/host/host.ts";
+import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { FoundDeployment } from "../../compiler/read/find/found.ts";
 import { projectsAround } from "../../compiler/read/other-projects.ts";
@@ -51,7 +51,7 @@ export function mayBeAffected(
 export function withoutUnreachable(
   groups: readonly (readonly SourceFile[])[],
   { paths }: Scope,
-  host: Files,
+  host: Host,
 ): readonly (readonly SourceFile[])[] {
   const hasObjects = (text: string): boolean => /^kind:/m.test(text);
   const isCompose = (path: string): boolean =>
