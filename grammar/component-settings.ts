@@ -41,6 +41,7 @@ const disk = entry(
   "off | AMOUNT:quantity",
   {
     default: "depends on the component",
+    acceptsRisk: true,
   },
 );
 export const image = entry("image to use instead of the default", "IMAGE:image");

@@ -50,7 +50,13 @@ import { overlay } from "./overlay.ts";
 import { advertise, publish } from "./publish.ts";
 import { type BoundRole, selectRoles } from "./roles.ts";
 import { certificateOf, rootPassword, serverNameOf } from "./secrets.ts";
-import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct } from "./sizes.ts";
+import {
+  mergeSizes,
+  planWorkload,
+  type SizedWorkload,
+  sizedProduct,
+  withLocalObjects,
+} from "./sizes.ts";
 import { standbyPrefix, withStandby, wordsOfRole } from "./standby.ts";
 import { withStopTimeout } from "./stop-timeout.ts";
 import { withSyncedFolders, withSyncSwitches } from "./sync.ts";
@@ -274,7 +280,7 @@ function planAll(
       context,
       component,
       settings,
-      role.sized,
+      withLocalObjects(role.sized, workload, clusterContext.objects.product),
       maxCount === undefined ? defaultRoleSizes(name) : autoscaledRoleSizes(name),
     ),
   }));
@@ -312,7 +318,7 @@ function planProduct(
   bound = context.cluster.body.get(name),
 ): Plan {
   const product = productOf(name) as Product;
-  const sized = sizedProduct(workload, product, context.mode);
+  const sized = sizedProduct(workload, product, count, context.mode);
   const sizes = mergeSizes(context, name, bound?.settings, sized, product.defaultSizes(count));
   return product.plan(clusterContext, count, sizes);
 }

@@ -17,7 +17,9 @@ import type { KeyValues } from "../catalog/keys/values.ts";
 import type { Mode } from "../catalog/lines.ts";
 import { loadedCopies, loadGroupsIn } from "../catalog/sizing/copies.ts";
 import { type Demand, demandOf, type WrittenSize } from "../catalog/sizing/derive.ts";
+import { estimateStore, leastDiskOf, withLeastDisk } from "../catalog/sizing/disks.ts";
 import { storeFootprintOf } from "../catalog/sizing/footprint.ts";
+import { standaloneDiskBytes } from "../catalog/sizing/roles.ts";
 import type { ComponentValue } from "../model/origins.ts";
 import type { Requirements } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
@@ -54,17 +56,32 @@ export function writtenNodeSize(settings: Body): WrittenSize {
   };
 }
 
-/**
- * The size of a dependency's processes, derived from the workload. Undefined for the queue of a standalone, which the
- * sizing tool does not cover.
- */
+/** What the workload decides of a component's size. For some stores, that is only the disk. */
+type DerivedSize = ReturnType<typeof withLeastDisk>;
+
+/** Returns the size of a dependency's processes, derived from the workload. */
 export function sizedProduct(
   planned: SizedWorkload | undefined,
-  { kind, sizeFor }: Product,
+  product: Product,
+  count: number,
   mode: Mode,
-): Sized | undefined {
-  if (planned === undefined || (mode === "standalone" && kind === "queue")) return undefined;
-  return sizeFor?.(planned.storeFootprint, mode);
+): DerivedSize {
+  if (planned === undefined) return undefined;
+  return withLeastDisk(
+    estimateStore(product, planned.storeFootprint, mode),
+    product.defaultSizes(count).diskBytes,
+    leastDiskOf(planned.workloads, product, count),
+  );
+}
+
+/** Returns the size of a role. With `storage local`, the disk of a standalone instance also holds the objects. */
+export function withLocalObjects(
+  size: Sized | undefined,
+  planned: SizedWorkload | undefined,
+  objects: Product,
+): DerivedSize {
+  if (planned === undefined || size === undefined || objects.name !== "local") return size;
+  return withLeastDisk(size, standaloneDiskBytes, leastDiskOf(planned.workloads, objects, 1));
 }
 
 /** Explicit sizes override those derived from `workload`, which override the defaults. */
@@ -72,7 +89,7 @@ export function mergeSizes(
   context: DeployContext,
   component: string,
   settings: Body | undefined,
-  sized: Sized | undefined,
+  sized: DerivedSize,
   defaults: DefaultSizes,
 ): Sizes {
   const { record } = context;

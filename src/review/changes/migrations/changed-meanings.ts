@@ -8,6 +8,7 @@ import { type Level, printPath } from "../../../compiler/syntax/edit.ts";
 import { allowanceKey, allowancesInHeader } from "../allow.ts";
 import { changeCodes } from "../diagnostics.ts";
 import { asSentence } from "../sentences.ts";
+import { derivedDiskPins } from "./derived-disks.ts";
 import { firstReleasePins } from "./first-release.ts";
 import { accessPins, loginPins } from "./open-access.ts";
 import {
@@ -35,6 +36,7 @@ const changedMeanings: readonly ChangedMeaning[] = [
   { since: "0.19.0", find: accessPins },
   { since: "0.20.0", find: loginPins },
   { since: "0.20.0", find: authorityPins },
+  { since: "0.20.0", find: derivedDiskPins },
   { since: "0.20.0", find: requiredStatementPins },
 ];
 
