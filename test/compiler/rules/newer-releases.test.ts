@@ -1,5 +1,6 @@
 /** What is newer than a table of milvusc is at most a warning that says so, and `--fix` leaves it alone. */
 import { expect, test } from "vitest";
+import { stableVersion } from "../../../src/compiler/catalog/version.ts";
 import { build, check, fix } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 
@@ -40,8 +41,8 @@ spec:
 `,
 });
 
-const key = "config { proxy.http.enabledV3 false; proxy.maxNameLenght 9 }";
-const userYaml = 'extraConfigFiles: { user.yaml: "proxy: { maxNameLenght: 9 }" }';
+const key = "config { proxy.http.enabledV3 false; proxy.maxNameBytes 9 }";
+const userYaml = 'extraConfigFiles: { user.yaml: "proxy: { maxNameBytes: 9 }" }';
 const chartKey = "queryNode: { replicaz: 2 }";
 
 test.each([
@@ -86,6 +87,16 @@ test("the keys of Milvus 2.6.25 are known", async () => {
   expect(await check([program("2.6.27", body)])).toEqual([]);
 });
 
+test.each([stableVersion, "2.6.99", "3.0.99"])(
+  "a typo of a known key is an error on Milvus %s",
+  async (version) => {
+    const source = program(version, "config { log.levle debug }");
+    const found = (await check([source])).filter(({ code }) => code === "invalid-config");
+    expect(found).toMatchObject([{ severity: "error" }]);
+    expect((await fix([source])).sources[0].text).toContain("log.level debug");
+  },
+);
+
 test("`import` carries an unknown key over", async () => {
   const imported = async (version) => {
     const files = { "values.yaml": values(version, userYaml).text };
@@ -96,7 +107,7 @@ test("`import` carries an unknown key over", async () => {
     return output;
   };
   for (const version of ["2.6.27", "2.6.22"])
-    expect(await imported(version)).toContain("maxNameLenght: 9");
+    expect(await imported(version)).toContain("maxNameBytes: 9");
 });
 
 test.each([

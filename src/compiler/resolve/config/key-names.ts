@@ -15,6 +15,7 @@ import type { DeployContext } from "../context.ts";
 /**
  * The definition of a key. An unknown key is an error, and the result is undefined. But if the release is newer than
  * the table of keys, it may have that key: the key gets a warning, and is passed on to Milvus as it is written.
+ * A typo of a known key is an error in any release.
  * `setting` is missing for a key from a YAML file, which gets no fix.
  */
 export function knownKey(
@@ -28,7 +29,9 @@ export function knownKey(
   const index = keyIndex(line.name);
   const similar = misspeltKey(written, index) ?? keyWithSameLastPart(written, index);
   const isSection = index.sections.has(written);
-  const mayBeNew = !isSection && mayHaveNewKeys(milvusVersion);
+  // Milvus has corrected the spelling of a few keys, so a key of another release series is no typo.
+  const isTypo = similar?.only === true && listSeriesWith(written).length === 0;
+  const mayBeNew = !isSection && !isTypo && mayHaveNewKeys(milvusVersion);
   // New keys often resemble old ones, as `proxy.http.enableV1` resembles `proxy.http.enabled`.
   const suggestion = similar && { ...similar, only: similar.only && !mayBeNew };
   const params = { line: line.name, key: written };
