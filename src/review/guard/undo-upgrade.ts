@@ -1,7 +1,7 @@
 /**
  * Tells the user how to undo the build of a newer Milvus that was never applied. `build` assumes that the cluster runs
- * from the files in the output folder, so it refuses the older version as a downgrade. Git must restore the older
- * files.
+ * from the files in the output folder, so it refuses the older version as a downgrade. Git restores the older
+ * files if it has them, and otherwise they are built again.
  */
 
 import { index, openHistory } from "../../base/host/git-history.ts";
@@ -12,15 +12,13 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Difference } from "../changes/difference.ts";
 import { sourcesOf } from "../changes/files/snapshot.ts";
 import { isUnaccepted } from "../changes/kind.ts";
+import { isInside } from "../repository/files/sources.ts";
 import { realFolder } from "./destinations.ts";
 import { filesInGit, type GitRevision, isEmitted, restoreCommand } from "./earlier/in-git.ts";
 import { fileNamesOf, mainFiles } from "./earlier/on-disk.ts";
 import type { FileState } from "./file-states.ts";
 
-/**
- * The advice after a build for a later release series, such as from 2.5 to 2.6. It does not check that Git has the old
- * files, so that such a build starts no process.
- */
+/** The advice after a build for a later release series, such as from 2.5 to 2.6. */
 export function undoUpgrade(
   host: Host,
   folder: string,
@@ -39,11 +37,36 @@ export function undoUpgrade(
       .map(({ path }) => pathWord(host.paths.join(folder, path)));
   const [replaced, added] = [pathsOf("changed", "removed"), pathsOf("new")];
   if (replaced.length === 0) return [];
+
+  const refusal = `From now on, \`milvusc build\` will refuse to downgrade to Milvus ${version}.`;
+  if (!areStaged(host, folder, own))
+    return [
+      `${refusal} If you change your mind before you apply the new files, undo your edit, delete them with this ` +
+        "command, and build with --new-cluster:",
+      `  rm ${pathsOf("changed", "unchanged", "new").join(" ")}`,
+    ];
   return [
-    `From now on, \`milvusc build\` will refuse to downgrade to Milvus ${version}. ` +
-      "If you change your mind before you apply or commit the new files, restore the old ones with:",
+    `${refusal} If you change your mind before you apply or commit the new files, restore the old ones with:`,
     `  git restore ${replaced.join(" ")}${added.length > 0 ? ` && rm ${added.join(" ")}` : ""}`,
   ];
+}
+
+/** Returns whether `git restore`, run in the current folder, would bring back each file that the build replaces. */
+function areStaged(host: Host, folder: string, states: readonly FileState[]): boolean {
+  try {
+    const history = openHistory(host, folder);
+    if (history === undefined || !isInside(host, realFolder(host, "."), history.top)) return false;
+
+    const withLineFeeds = (text: string): string => text.replaceAll("\r\n", "\n");
+    return states.every(({ path, state, before = "" }) => {
+      if (state !== "changed" && state !== "removed") return true;
+      const staged = history.read(index, realFolder(host, host.paths.join(folder, path)));
+      return withLineFeeds(staged) === withLineFeeds(before);
+    });
+  } catch (error) {
+    if (error instanceof HostError) return false;
+    throw error;
+  }
 }
 
 /** The advice after a refused downgrade: how to get the older files back if the newer ones were never applied. */
@@ -59,17 +82,22 @@ export function undoDowngrade(
   if (!isDowngrade || !before?.stamp || wanted === undefined || main === undefined) return [];
   const condition = `If you never applied the generated files for Milvus ${before.stamp.milvusVersion}`;
   const inGit = lastRevisionUpTo(host, main.name, wanted);
-  if ("reason" in inGit)
-    return [
-      `${condition}, restore the previous ones. ${inGit.reason}, so use your own copy, or the \`allow\` below.`,
-    ];
   const folder = host.paths.dirname(main.name);
   const pathOf = (name: string) => host.paths.join(folder, name);
+  const present = fileNamesOf(host, { folder, stamp: before.stamp }).filter(
+    (name) => name !== ".gitattributes",
+  );
+  if ("reason" in inGit)
+    return [
+      `${condition}, you need the previous ones back. ${inGit.reason}, so delete the newer ones with this command, ` +
+        "and build with --new-cluster:",
+      `  rm ${present.map((name) => pathWord(pathOf(name))).join(" ")}`,
+    ];
   const names = [...filesInGit(host, inGit, folder)].flatMap(([name, text]) =>
     isEmitted(text) ? name : [],
   );
-  const added = fileNamesOf(host, { folder, stamp: before.stamp })
-    .filter((name) => name !== ".gitattributes" && !names.includes(name))
+  const added = present
+    .filter((name) => !names.includes(name))
     .map((name) => pathWord(pathOf(name)));
   const restore = restoreCommand(host, inGit, names.map(pathOf));
   return [

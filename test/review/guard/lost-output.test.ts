@@ -515,5 +515,23 @@ describe("the advice of a refusal works", () => {
       expect(await milvusc("build", "--check")).toMatch(/^0 /);
       expect(existsSync(join(top, "deploy/deployment-streamingnode.yaml"))).toBe(false);
     });
+
+    test.each([
+      ["the build of the upgrade", "rm -rf .git"],
+      ["the build of the upgrade", ""],
+      ["the refusal", "rm -rf .git"],
+    ])("is taken back as %s says, if Git lacks the old files after `%s`", async (who, commands) => {
+      const { shell, write, milvusc } = await built(at("2.5.27"));
+      shell(`tar cf before.tar deploy; ${commands}`);
+      write("cluster.mvs", at("2.6.27"));
+      const upgrade = await milvusc("build");
+      write("cluster.mvs", at("2.5.27"));
+      const said = who.includes("refusal") ? await milvusc("build") : upgrade;
+      expect(said).not.toContain("git restore");
+
+      shell(/^ *(rm .*)/m.exec(said)[1]);
+      expect(await milvusc("build", "--new-cluster")).toMatch(/^0 /);
+      shell("mkdir before; tar xf before.tar -C before; diff -r before/deploy deploy");
+    });
   });
 });
