@@ -84,7 +84,11 @@ export const handWritten = {
               targetRevision: "5.0.19",
               helm: { releaseName: "prod", valueFiles: ["$git/deploy/prod/values.yaml"] },
             },
-            { ...source, ref: "git", directory: { include: "network-policies.yaml" } },
+            {
+              ...source,
+              ref: "git",
+              directory: { include: "{network-policies.yaml,start-script.yaml}" },
+            },
           ],
         },
       }),
@@ -109,7 +113,7 @@ export const handWritten = {
             valuesFile: "prod/values.yaml",
           },
         ],
-        resources: ["prod/network-policies.yaml"],
+        resources: ["prod/network-policies.yaml", "prod/start-script.yaml"],
         patches,
       }),
     },
@@ -133,7 +137,7 @@ export const handWritten = {
         helmRelease,
       ),
       "deploy/kustomization.yaml": print({
-        resources: ["release.yaml", "prod/network-policies.yaml"],
+        resources: ["release.yaml", "prod/network-policies.yaml", "prod/start-script.yaml"],
         configMapGenerator: [
           { name: "prod-values", namespace: "milvus", files: ["prod/values.yaml"] },
         ],

@@ -108,6 +108,7 @@ export const fileCodes = defineCodes({
     messages: {
       differs: message`the ${"setting"} is set to ${"text"} here, but ${"file"} was generated for ${"built"}`,
       bypassed: message`this installs ${"file"} without the patches that were generated with it`,
+      incomplete: message`this installs ${"file"} without ${"missing"}`,
       selector: message`with ${"file"}, the Helm chart renders Pulsar's Job with a duplicate "nodeSelector" key, which
         Kustomize rejects`,
     },

@@ -2,6 +2,7 @@
 
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { listed } from "../../base/text/lists.ts";
 import type { Load } from "../../base/text/source.ts";
 import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
 import { fileBeside } from "../../compiler/read/find/charts.ts";
@@ -14,6 +15,7 @@ import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../compiler/r
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { fileCodes } from "./diagnostics.ts";
+import { listUninstalled } from "./uninstalled-files.ts";
 
 /** What the tool's file repeats of the program. `setting` is the word in `target helm`. */
 interface Copy {
@@ -61,6 +63,17 @@ export function checkInstalledOutput(
   if (gitOpsToolIn(output.files)) {
     const help = "Install the whole generated folder instead. See `milvusc explain gitops`.";
     report("mismatched-release", "bypassed", { ...warning, help });
+  } else {
+    const missing = listUninstalled(whole.emitted.source, source, release.installation, load);
+    if (missing.length > 0)
+      report("mismatched-release", "incomplete", {
+        ...warning,
+        params: { file, missing: listed(missing.map(({ name }) => name)) },
+        why: missing.map(({ effect }) => effect).join(" "),
+        help:
+          "Add the missing files to `resources` in your kustomization, or to another source of your Application. " +
+          'If something else installs them, add the comment `# milvusc: allow mismatched-release "REASON"`.',
+      });
   }
 
   const runsKustomize =

@@ -44,6 +44,25 @@ describe.each(Object.entries(handWritten))(
       expect(await milvusc("check", "--all", ".")).toContain(finding);
     });
 
+    test.each(["network-policies.yaml", "start-script.yaml"])(
+      "check finds that %s isn't installed",
+      async (name) => {
+        const without = Object.entries(files).map(([path, text]) => [
+          path,
+          text.replace(name, "other.yaml"),
+        ]);
+        const { milvusc } = await createProject({
+          ...Object.fromEntries(without),
+          "cluster.mvs": programWith(""),
+        });
+        const [finding] = linesWith(
+          "[mismatched-release]",
+          await milvusc("check", "--all", "."),
+        ).split("\n");
+        expect(finding.match(/[\w-]+(?<=policies|script)\.yaml/g)).toEqual([name]);
+      },
+    );
+
     test("a second proxy, a patch release and a copied stop timeout pass", async () => {
       const { edit, read, write, review } = await start();
       edit("cluster.mvs", "2.6.26", "2.6.27; proxy x2; querynode { memory 32Gi }");
@@ -187,7 +206,7 @@ test.each([
   const { milvusc, edit } = await createProject({
     ...files,
     "kustomization.yaml":
-      "resources: [release.yaml, chart.yaml]\n" +
+      "resources: [release.yaml, chart.yaml, deploy/prod/network-policies.yaml, deploy/prod/start-script.yaml]\n" +
       "configMapGenerator: [{ name: prod-values, files: [deploy/prod/values.yaml] }]\n",
     "cluster.mvs": programWith(""),
   });
