@@ -9,7 +9,7 @@ import { guardOf } from "./guards.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
 import { accessChanges } from "./kinds/access.ts";
 import { fewerChannels, permanentChannels } from "./kinds/channels.ts";
-import { unknownEffect } from "./kinds/chart-effects.ts";
+import { unknownEffect, withUnrecordedChart } from "./kinds/chart-effects.ts";
 import { grownClaim, refusedClaim } from "./kinds/claims.ts";
 import { costs } from "./kinds/costs.ts";
 import { dataChanges } from "./kinds/data.ts";
@@ -86,7 +86,7 @@ export function compareViews(
   const changes = changeKinds.flatMap((kind) =>
     kind.find(comparison, platform).map((found) => changeOf(kind, found)),
   );
-  return { changes: worstFirst(changes), comparison };
+  return { changes: worstFirst(withUnrecordedChart(changes, comparison)), comparison };
 }
 
 /** Returns the changes from one deployment to another that a guard stops, unless an `allow` accepts them. */

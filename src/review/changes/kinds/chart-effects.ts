@@ -1,10 +1,40 @@
 /** Finds the edits of Helm values that replace no pod, and those whose effect is unknown. */
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { chartNamed, isKnownChart } from "../../../compiler/catalog/charts/index.ts";
 import type { ChartEdit } from "../chart/edits.ts";
 import { podOf, splitIntoParts } from "../chart/pods.ts";
-import { defineChange, type FoundChange } from "../kind.ts";
+import { type Change, defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { topic } from "../subject.ts";
+
+const notice = defineNotices({
+  "unrecorded-chart": {
+    effect: "none",
+    text: message`whether version ${"version"} of the Helm chart restarts other pods for this change than version
+      ${"known"}, the nearest one that milvusc knows`,
+  },
+});
+
+/** Adds a skipped check to changes whose impact was worked out from another version of the chart. */
+export function withUnrecordedChart(
+  changes: readonly Change[],
+  { after, chartEdits }: Comparison,
+): readonly Change[] {
+  // A change of the chart itself is reported as unknown already.
+  if (
+    after.chart === undefined ||
+    after.isChartAssumed ||
+    !chartEdits.some(({ isStep }) => !isStep)
+  )
+    return changes;
+
+  const chart = chartNamed(after.chart.text);
+  if (isKnownChart(chart)) return changes;
+
+  const gap = notice("unrecorded-chart", { version: chart.version, known: chart.keysOf });
+  return changes.map((change) => ({ ...change, gaps: [...(change.gaps ?? []), gap] }));
+}
 
 const mostKeys = 3;
 
@@ -31,8 +61,15 @@ export const unknownEffect = defineChange({
     // An unknown chart is reported by itself, and nothing is known about any of its keys.
     if (unknown.length === 0 || unknown.some(({ isStep }) => isStep)) return [];
 
-    const message = `changing ${listKeys(unknown)} may restart any pod`;
-    return [{ subjects: topic(listKeys(unknown)), message, causes: [], at: unknown[0]?.at }];
+    const keys = listKeys(unknown);
+    return [
+      {
+        subjects: topic(keys),
+        message: `changing ${keys} may restart any pod`,
+        causes: [],
+        at: unknown[0]?.at,
+      },
+    ];
   },
 });
 
