@@ -106,7 +106,10 @@ function renderPart(part: TemplatePart, reader: Member, context: TextContext): s
     case "secret":
       return required(context.secretVariables.nameOf(part.secret, part.key));
     case "environment":
-      return renderPlace(part);
+      // The default of this variable only says which service receives the alerts.
+      return part.variable === context.deployment.monitoring?.alertVariable
+        ? required(part.variable)
+        : renderPlace(part);
   }
 }
 
@@ -122,7 +125,7 @@ export interface UserVariable {
   readonly hint: string;
   /** Default value, which makes the variable optional. */
   readonly fallback?: string | undefined;
-  /** Whether the user must set it. Compose starts without it if it has a default, but something does not work. */
+  /** Whether Compose fails without it. */
   readonly isNeeded: boolean;
   /** Whether `apply` creates its value. */
   readonly isGenerated?: boolean | undefined;

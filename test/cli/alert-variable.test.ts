@@ -10,13 +10,12 @@ async function built(alert: string, files = {}) {
   return { ...ran, said: ran.output + ran.errors };
 }
 
-test("a default that only names the service gives a warning, and does not keep Milvus from starting", async () => {
+test("a default that only names the service makes Compose require the variable", async () => {
   const { exit, said, files } = await built('env ALERT_URL "https://hooks.slack.com/"');
   expect(exit).toBe(0);
-  expect(said).toContain("warning[unsent-alerts]");
   expect(said).toMatch(/o\/\.env\.example .* o\/\.env .*ALERT_URL/);
   expect(files["o/.env.example"]).toMatch(/^ALERT_URL=$/m);
-  expect(files["o/compose.yaml"]).toContain("{ALERT_URL:-https://hooks.slack.com/}");
+  expect(files["o/compose.yaml"]).toContain("{ALERT_URL:?");
 });
 
 test("a variable without a default is listed too", async () => {

@@ -5,13 +5,12 @@ import { defineRule, message } from "../rule.ts";
 export const unsentAlerts = defineRule({
   code: "unsent-alerts",
   severity: "note",
-  summary: "`monitor` has no `alert` URL, or an incomplete one, so nobody is notified",
+  summary: "`monitor` has no `alert` URL, so nobody is notified",
   why: "A failure will go unnoticed until someone opens Grafana.",
   help: 'Add `alert "URL"` to `monitor`, with a webhook URL.',
   source: "`milvusc explain monitor`",
   messages: {
     shown: message`alerts will only be shown in Grafana, and nobody will be notified`,
-    unset: message`alerts won't be delivered unless ${"variable"} is set, because its default is an incomplete URL`,
   },
   examples: {
     wrong: "monitor; expose grafana 127.0.0.1:3000",
@@ -19,15 +18,6 @@ export const unsentAlerts = defineRule({
   },
   check({ deployment, targets, report }) {
     const { monitoring, publications } = deployment;
-    const variable = monitoring?.alertVariable;
-    if (variable !== undefined && isForCompose(targets))
-      report("unset", {
-        at: ["monitoring", "alertVariable"],
-        params: { variable },
-        severity: "warning",
-        why: "All containers start normally without the variable, so you may not notice that it's missing.",
-        help: `Set ${variable} in .env. Then add \`allow unsent-alerts "${variable} is in .env"\`.`,
-      });
     // If Grafana is not exposed either, `unread-monitor` reports the missing `alert`.
     const isShown = publications.some(({ component }) => component === "grafana");
     if (monitoring !== undefined && isForCompose(targets) && isShown && !sendsAlerts(deployment))
