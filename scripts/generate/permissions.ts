@@ -64,7 +64,9 @@ export function permissionsPage(): string {
     "# Kubernetes permissions\n<!-- keywords: permissions, RBAC, rights, forbidden -->",
     "milvusc runs `kubectl` and `helm` with your own credentials.",
     "## status and logs",
-    "The built-in `view` role in the cluster's namespace is enough.",
+    "The built-in `view` role in the cluster's namespace is enough. To hide the values of the pods' Secrets, `logs` " +
+      "also needs `get` on `secrets`. Without it, `logs` prints a note, and only hides the values that the log " +
+      "labels as passwords.",
     "## apply",
     "The built-in `admin` or `edit` role is enough, except for installing the Helm chart's Pulsar, which creates " +
       "a Role with wider permissions. With only `view`, a dry run misses most drift and can't read Helm releases.",

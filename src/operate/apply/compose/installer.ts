@@ -13,6 +13,7 @@ import {
   type Project,
   takeInventory,
 } from "../../cluster/docker/project.ts";
+import { createLogHider } from "../../doctor/redact.ts";
 import type { OwnData } from "../installer.ts";
 import {
   type Destruction,
@@ -158,9 +159,10 @@ export class Compose implements Installer {
 
   #createWatch(earlier: readonly EngineContainer[]): Watch {
     const { engine } = this.#project;
-    return new Watch(listStartedServices(this.#project), earlier, async ({ raw, startedAt }) =>
-      pickCrashLines(await engine.readLog(raw.Id, searchedLines, startedAt)),
-    );
+    return new Watch(listStartedServices(this.#project), earlier, async (container) => {
+      const lines = await engine.readLog(container.raw.Id, searchedLines, container.startedAt);
+      return pickCrashLines(lines.map(createLogHider([container], this.#project.built.view)));
+    });
   }
 }
 
