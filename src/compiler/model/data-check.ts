@@ -6,6 +6,9 @@ import { settingsNamed } from "./target-settings.ts";
 /** Variables that only the check reads start with this. */
 export const checkPrefix = "DATA_CHECK_";
 
+/** The one of them that users may set: the seconds between two checks. */
+export const intervalVariable = `${checkPrefix}SECONDS`;
+
 /**
  * `mark`: compares the stores and renews their mark. `compare`: only compares them.
  * `record`: only compares the record, because the role may not connect to the object store.

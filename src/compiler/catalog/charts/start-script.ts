@@ -1,5 +1,6 @@
 /** Where the Helm chart and the operator cannot run the start script, which has the data check and `sync on`. */
 
+import { storeParts } from "../../model/data-check.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import { dependencyOf } from "../../model/queries.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -18,6 +19,15 @@ export function findStartScriptObstacle(
   return hasChartDefaults(deployment, target) && deployment.dataCheck !== "on"
     ? "it needs milvusc's start script, which a cluster with `defaults chart` only gets if it also has `data-check on`"
     : undefined;
+}
+
+/** Returns why Milvus would start without the data check on this target, although the cluster doesn't turn it off. */
+export function findDataCheckObstacle(deployment: Deployment, target: string): string | undefined {
+  if (target !== "helm" && target !== "operator") return undefined;
+  // Without a record of the stores, which only the other targets keep, the check needs to read the objects.
+  return storeParts(deployment).includes("objects")
+    ? findStartScriptObstacle(deployment, target)
+    : "it can only read an S3 store that uses access keys";
 }
 
 function findChartObstacle(deployment: Deployment): string | undefined {

@@ -3,8 +3,7 @@
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { findStartScriptObstacle } from "../../catalog/charts/start-script.ts";
-import { storeParts } from "../../model/data-check.ts";
+import { findDataCheckObstacle } from "../../catalog/charts/start-script.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
@@ -38,9 +37,7 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
 function checkDataCheck({ deployment, target }: Installation, limits: Reporter): void {
   if (deployment.dataCheck !== "on") return;
 
-  const obstacle = storeParts(deployment).includes("objects")
-    ? findStartScriptObstacle(deployment, target)
-    : "it can only read an S3 store that uses access keys";
+  const obstacle = findDataCheckObstacle(deployment, target);
   if (obstacle === undefined) return;
 
   const help = "Remove `data-check on`, or build with `--target k8s`.";

@@ -2,10 +2,12 @@ import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { findKey } from "../../catalog/configuration.ts";
 import { choices } from "../../catalog/keys/checks.ts";
 import { isUnknownPatch } from "../../catalog/version.ts";
+import { intervalVariable, lookSeconds } from "../../model/data-check.ts";
+import { parseDuration } from "../../model/quantity.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { write } from "../fixes.ts";
-import { readSettings } from "../queries.ts";
+import { isMilvus, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const invalidConfigValue = defineRule({
@@ -18,12 +20,24 @@ export const invalidConfigValue = defineRule({
   messages: {
     unknown: message`"${"key"}" must be ${"words"}, not "${"value"}"`,
     newer: message`"${"key"}" must be ${"words"}, unless "${"value"}" is a new value that milvusc doesn't know yet`,
+    interval: message`${"variable"} must be a positive whole number of seconds, not "${"value"}"`,
   },
   examples: {
     wrong: "config { log.level warning }",
     right: "config { log.level warn }",
   },
   check({ deployment, report }) {
+    for (const { name: component, variables } of deployment.components.filter(isMilvus)) {
+      const value = variables.find(({ name }) => name === intervalVariable)?.value;
+      if (typeof value === "string" && !/^[1-9]\d*$/.test(value))
+        report("interval", {
+          at: ["components", component, "variables", intervalVariable],
+          params: { variable: intervalVariable, value },
+          why: `The data check would ignore the value, and run every ${lookSeconds(deployment)} seconds.`,
+          help: `Write the number without a unit, as in \`${intervalVariable} "${Math.ceil(parseDuration(value) || 30)}"\`.`,
+        });
+    }
+
     for (const { key, value } of readSettings(deployment)) {
       const { words: known, isTolerated } = choices.find(({ keys }) => keys.includes(key)) ?? {};
       if (known === undefined || typeof value !== "string" || value === "") continue;

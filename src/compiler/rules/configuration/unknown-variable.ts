@@ -1,10 +1,12 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { findDataCheckObstacle } from "../../catalog/charts/start-script.ts";
 import { keyNames, keyOfVariable, keysOf, normalizeKey } from "../../catalog/configuration.ts";
 import { choosesDataPlace } from "../../catalog/data-names.ts";
 import { isPublicSetting } from "../../catalog/public-values.ts";
 import { hasFeature, isNewerSeries, lineOf, lines, mayHaveNewKeys } from "../../catalog/version.ts";
-import type { Template } from "../../model/schema.ts";
+import { intervalVariable } from "../../model/data-check.ts";
+import type { Deployment, Template } from "../../model/schema.ts";
 import { get } from "../../read/node.ts";
 import { currentText, type Value } from "../../read/value.ts";
 import { settingOf, storeOf, type View } from "../../read/view.ts";
@@ -45,7 +47,8 @@ export const unknownVariable = defineRule({
         if (written(["components", component, "variables", variable]) === undefined) continue;
         const found =
           product === "milvus"
-            ? unreadInProgram(variable, value, milvusVersion)
+            ? (unreadInterval(variable, deployment, targets) ??
+              unreadInProgram(variable, value, milvusVersion))
             : unreadByOther(variable, image);
         if (found === undefined || (product === "kafka" && hasOnlyCharts)) continue;
         report(found.mayBeNew ? "newer" : "unread", {
@@ -134,6 +137,19 @@ function unreadInFile(variable: string, context: LintContext): IgnoredVariable |
   if (likely && isNewerSeries(likely)) return { because, ...possiblyNew };
   if (found.meant) return { because, ...renaming(found.meant) };
   return { because, ...(version && ifMayBeNew(variable, version)) };
+}
+
+function unreadInterval(
+  variable: string,
+  deployment: Deployment,
+  targets: readonly string[],
+): IgnoredVariable | undefined {
+  if (variable !== intervalVariable) return undefined;
+  if (deployment.dataCheck === "off") return { because: "the cluster has `data-check off`" };
+
+  const obstacles = targets.map((target) => findDataCheckObstacle(deployment, target));
+  const runsNowhere = obstacles.length > 0 && !obstacles.includes(undefined);
+  return runsNowhere ? { because: `the data check won't run: ${obstacles[0]}` } : undefined;
 }
 
 function unreadInProgram(
