@@ -5,7 +5,7 @@ import { readFilePassword } from "../../operate/apply/passwords.ts";
 import { withOwner } from "../../operate/cluster/deployment.ts";
 import { findProject } from "../../operate/cluster/docker/find.ts";
 import { findNamespace } from "../../operate/cluster/kubernetes/find.ts";
-import type { Observations } from "../../operate/cluster/observations/observations.ts";
+import type { Files, Observations } from "../../operate/cluster/observations/observations.ts";
 import { createSessions, type Reach } from "../../operate/cluster/session.ts";
 import type { LogChoice } from "../../operate/doctor/diagnosis.ts";
 import {
@@ -20,7 +20,7 @@ import { gates } from "../../operate/doctor/verdict.ts";
 import { type Call, UsageError, workspaceOf } from "../command.ts";
 import { tokenOf, writeIfSafe } from "./client.ts";
 import { findDeployments } from "./deployment.ts";
-import { readProgram } from "./program.ts";
+import { readProgram, resolveSource } from "./program.ts";
 
 export interface Listener {
   /** Called once, before anything of the cluster is asked. */
@@ -86,6 +86,7 @@ async function collect(
     name: value("project"),
     folder: operands[0],
     hasNamedFiles: operands.some((path) => host.kindFollowingLinks(path) !== "directory"),
+    resolveSource: (files: Files) => resolveSource(call, files),
   };
   return await observeProject(await findProject(workspace, onEngine, query, open), examination);
 }

@@ -2,7 +2,7 @@
 
 import { listed } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
+import { readStamp, type Stamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { build } from "../../index.ts";
 import type { Files } from "../../operate/cluster/observations/observations.ts";
@@ -22,9 +22,7 @@ export async function readProgram(call: Call, files: Files): Promise<ProgramFact
   const stamp = files.main[0] && readStamp(files.main[0].text);
   if (stamp === undefined) return undefined;
 
-  const program = files.builtFrom ?? fromHere(host, host.paths.resolve(files.folder, stamp.source));
-  const clusters = await resolveClusters(call, program);
-  const cluster = clusters.find(({ deployment }) => deployment.name === stamp.cluster);
+  const { program, clusters, cluster } = await readSource(call, files, stamp);
   if (cluster === undefined) return undefined;
 
   const { environment } = cluster.deployment;
@@ -46,6 +44,20 @@ export async function readProgram(call: Call, files: Files): Promise<ProgramFact
     ...(root === undefined ? [] : ["--root", root]),
   ];
   return { applyArguments, environment, goal };
+}
+
+/** Returns the cluster that these files were generated from, if its program can be read. */
+export async function resolveSource(call: Call, files: Files): Promise<Resolved | undefined> {
+  const stamp = files.main[0] && readStamp(files.main[0].text);
+  return stamp && (await readSource(call, files, stamp)).cluster;
+}
+
+async function readSource(call: Call, files: Files, stamp: Stamp) {
+  const { host } = call;
+  const program = files.builtFrom ?? fromHere(host, host.paths.resolve(files.folder, stamp.source));
+  const clusters = await resolveClusters(call, program);
+  const cluster = clusters.find(({ deployment }) => deployment.name === stamp.cluster);
+  return { program, clusters, cluster };
 }
 
 /** Returns the line that names the other clusters of the programs, unless the user has chosen what to look at. */

@@ -6,7 +6,7 @@ import paths from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { createMachine } from "../../../src/base/host/machine.ts";
 import { createNodeHost } from "../../../src/base/host/node.ts";
-import { Checkouts } from "../../../src/operate/apply/record/namesakes.ts";
+import { Checkouts } from "../../../src/operate/cluster/docker/namesakes.ts";
 
 const top = fs.realpathSync(fs.mkdtempSync(paths.join(tmpdir(), "milvusc-namesakes-")));
 const env = { PATH: process.env.PATH, HOME: top, GIT_CEILING_DIRECTORIES: top };
@@ -35,15 +35,9 @@ function open(name, compose = []) {
     const { status, stdout: output } = spawnSync("git", words, { env, encoding: "utf8" });
     return { status, output };
   };
-  const project = {
-    name: "dev",
-    paths,
-    folder,
-    main: { path: `${folder}/compose.yaml` },
-    built: { resolved: { origins, deployment: { targets: { compose } } } },
-    engine: { tools: { environment: { machine: createMachine("") } } },
-  };
-  return new Checkouts(project, { ...createNodeHost(), runGit });
+  const resolved = { origins, deployment: { targets: { compose } } };
+  const files = { project: "dev", resolved, main: `${folder}/compose.yaml`, folder };
+  return new Checkouts(files, { ...createNodeHost(), runGit }, createMachine(""));
 }
 
 test.each([
@@ -55,7 +49,7 @@ test.each([
 ])("%s after %s: %s, also once that checkout is gone", (name, first, mayTakeOver) => {
   const recorded = open(first).describe([]);
   for (const folder of [recorded.folder, `${top}/gone`])
-    expect(open(name).refuseNamesake([], { ...recorded, folder }).length === 0).toBe(mayTakeOver);
+    expect(open(name).findNamesake([], { ...recorded, folder }) === undefined).toBe(mayTakeOver);
 });
 
 test.each([
@@ -64,7 +58,7 @@ test.each([
   ["other", "renamed", true],
   ["other", "plain/moved.mvs", true],
 ])("without Git, %s after %s: %s", (name, first, mayTakeOver) => {
-  expect(open(name).refuseNamesake([], open(first).describe([])).length === 0).toBe(mayTakeOver);
+  expect(open(name).findNamesake([], open(first).describe([])) === undefined).toBe(mayTakeOver);
 });
 
 test.each([
@@ -78,7 +72,7 @@ test.each([
   ["other", "plain", true],
   ["other", "shop", true],
 ])("with a written project, %s after %s: %s", (name, first, mayTakeOver) => {
-  expect(open(name, written).refuseNamesake([], open(first).describe([])).length === 0).toBe(
+  expect(open(name, written).findNamesake([], open(first).describe([])) === undefined).toBe(
     mayTakeOver,
   );
 });
@@ -86,15 +80,15 @@ test.each([
 test("a program that only inherits the name of the project stands beside ours", () => {
   fs.writeFileSync(`${top}/shop/prod/live.mvs`, "cluster live standalone extends base <>");
   const recorded = { ...open("shop/prod/live.mvs").describe([]), cluster: "live" };
-  expect(open("shop/staging", written).refuseNamesake([], recorded)).toHaveLength(1);
+  expect(open("shop/staging", written).findNamesake([], recorded)).toBeDefined();
 });
 
 test("a repository that had no commit at the first `apply` may be renamed", () => {
   execFileSync("git", ["init", "-q", "young"], { cwd: top, env });
   const recorded = open("young").describe([]);
-  expect(open("shop", written).refuseNamesake([], recorded)).toHaveLength(1);
+  expect(open("shop", written).findNamesake([], recorded)).toBeDefined();
   fs.renameSync(`${top}/young`, `${top}/older`);
-  expect(open("older", written).refuseNamesake([], recorded)).toEqual([]);
+  expect(open("older", written).findNamesake([], recorded)).toBeUndefined();
 });
 
 test("a record of 0.11 tells two programs apart, also once its checkout is gone", () => {
@@ -102,13 +96,10 @@ test("a record of 0.11 tells two programs apart, also once its checkout is gone"
   const { folder, file, marks } = open("build/prod").describe([]);
   fs.rmSync(`${top}/build`, { recursive: true });
 
-  const refusals = ["shop/prod", "shop/staging"].map((name) =>
-    open(name, written).refuseNamesake([], { folder, file, marks }),
+  const namesakes = ["shop/prod", "shop/staging"].map((name) =>
+    open(name, written).findNamesake([], { folder, file, marks }),
   );
-  expect(refusals).toMatchObject([
-    [],
-    [{ reason: expect.stringContaining("shop/prod/cluster.mvs") }],
-  ]);
+  expect(namesakes).toEqual([undefined, expect.stringContaining("shop/prod/cluster.mvs")]);
 });
 
 test.each([
@@ -126,5 +117,5 @@ test.each([
     return open(paths.basename(cwd));
   };
   const recorded = openAfter(first).describe([]);
-  expect(openAfter(second).refuseNamesake([], recorded).length === 0).toBe(mayTakeOver);
+  expect(openAfter(second).findNamesake([], recorded) === undefined).toBe(mayTakeOver);
 });

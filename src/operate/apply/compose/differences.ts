@@ -1,4 +1,5 @@
 /** Joins Compose's answer, which says whether a service changes, with the containers, which say how. */
+
 import { checksumLabel } from "../../../../targets/compose/names.ts";
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
 import { isCheckMount } from "../../../compiler/read/cluster/data-check.ts";
@@ -14,6 +15,7 @@ import type { Workload } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { hostPath } from "../../cluster/docker/containers.ts";
 import type { EngineContainer } from "../../cluster/docker/project.ts";
+import { findOtherAliases } from "../../cluster/docker/running-view.ts";
 import { changedFields, type FieldChange, inObject } from "../fields.ts";
 
 /** Compose does not notice `docker update`. A limit of 0 is no update: an engine without cgroups discards limits. */
@@ -34,12 +36,21 @@ export function needsNewContainers(
     (state === "running" || networks.length > 0) &&
     written.network_mode === undefined &&
     !isSame(networks.map(({ name }) => name).sort(), wanted);
+  // An alias from `docker network connect` leaves the container's hash as it is.
+  const hasOtherAliases = (container: EngineContainer): boolean =>
+    container.state === "running" &&
+    service.networks.some(({ name, key }) =>
+      container.networks
+        .filter((network) => network.name === currentText(name))
+        .some((network) => findOtherAliases(container, network, written, key)),
+    );
   // After it has refused a start, Docker 20.10 starts the same container without its network.
   const wasRefused = ({ error, state }: EngineContainer): boolean =>
     error !== undefined && state !== "restarting";
 
   return (
-    wasUpdated(actual, written) || containers.some(hasOtherNetworks) || containers.some(wasRefused)
+    wasUpdated(actual, written) ||
+    [hasOtherNetworks, hasOtherAliases, wasRefused].some((applies) => containers.some(applies))
   );
 }
 

@@ -1,7 +1,9 @@
 /**
  * Writes the Compose file that the containers of a project would have come from. Where a container agrees with the new
- * files, it gets their spelling, so that only real differences remain.
+ * files, it gets their spelling, so that only real differences remain. `runningView` finds those, as it does for the
+ * doctor. This file adds what a plan needs besides, such as the declarations of networks and volumes.
  */
+
 import { checksumLabel, configName, variableName } from "../../../../targets/compose/names.ts";
 import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
@@ -11,17 +13,15 @@ import type { View, Workload } from "../../../compiler/read/view.ts";
 import { type Network, projectLabel } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,
-  finalName,
   type Inventory,
   listServices,
   type Project,
   readServices,
 } from "../../cluster/docker/project.ts";
-import { runningView } from "../../cluster/docker/running-view.ts";
-import { environmentOf, givenOf } from "../../cluster/files.ts";
+import { findOtherAliases, runningView } from "../../cluster/docker/running-view.ts";
+import { givenOf } from "../../cluster/files.ts";
 import { identityOf } from "../../cluster/system.ts";
 import { Failure } from "../../cluster/tools.ts";
-import { readContainerName } from "./renames.ts";
 import { declareVolumes } from "./volumes.ts";
 
 const settingsPath = "/milvus/configs/user.yaml";
@@ -49,10 +49,8 @@ export function writeRunningFile(
     const service = withUngenerated(fieldsOf(services[container.service]), container, workload);
     services[container.service] = {
       ...service,
-      ...readName(container, workload),
       ...readNetworks(container, workload, keys),
       ...readSettingsFile(container, workload, configs),
-      ...readAddedVariables(container, service, project),
     };
   }
 
@@ -131,37 +129,22 @@ function declareNetworks(
   return { keys, networks };
 }
 
-/** Returns the name of a container, if the files give it another. */
-function readName({ name }: EngineContainer, workload: Workload | undefined): Fields {
-  const wanted = workload && readContainerName(workload);
-  return wanted === undefined || wanted === finalName(name) ? {} : { container_name: name };
-}
-
-/** Returns the `networks` of a container, with its aliases. */
+/** Returns the `networks` of a container under the keys of `declareNetworks`, also if the container has stopped. */
 function readNetworks(
   container: EngineContainer,
   workload: Workload | undefined,
   keys: ReadonlyMap<string, string>,
 ): Fields {
-  const { name: containerName, service, raw, networks } = container;
+  const { networks } = container;
   const written = fieldsOf(workload?.node?.value);
   const hasNoNetwork = networks.every(({ name }) => name === "none");
   if (hasNoNetwork || written.network_mode !== undefined) return {};
 
-  const isImplicit = (alias: string): boolean =>
-    [service, raw.Config?.Hostname].includes(alias) ||
-    finalName(alias) === finalName(containerName);
-  const entries = networks.map(({ name, aliases }) => {
-    const key = keys.get(name) ?? name;
+  const entries = networks.map((network) => {
+    const key = keys.get(network.name) ?? network.name;
     const options = fieldsOf(written.networks)[key] ?? null;
-    const wanted = listOf(fieldsOf(options).aliases)
-      .map(String)
-      .filter((alias) => !isImplicit(alias));
-    const actual = aliases.filter((alias) => !isImplicit(alias));
-    const isAsWritten =
-      actual.length === new Set(wanted).size &&
-      wanted.every((alias) => alias.includes("$") || actual.includes(alias));
-    return [key, isAsWritten ? options : { ...fieldsOf(options), aliases: actual }] as const;
+    const aliases = findOtherAliases(container, network, written, key);
+    return [key, aliases ? { ...fieldsOf(options), aliases } : options] as const;
   });
 
   const order = Object.keys(fieldsOf(written.networks));
@@ -192,7 +175,7 @@ function readSettingsFile(
   return { configs: [...others, { source: settingsName, target: settingsPath }] };
 }
 
-/** The doctor's view takes a variable without a value for unchanged. A secret that is not generated yet is one. */
+/** `runningView` takes a variable without a value for unchanged. A secret that is not generated yet is one. */
 function withUngenerated(
   service: Fields,
   { variables }: EngineContainer,
@@ -206,24 +189,4 @@ function withUngenerated(
   return actual.length === 0
     ? service
     : { ...service, environment: { ...environment, ...Object.fromEntries(actual) } };
-}
-
-/** The doctor's view does not compare the variables that milvusc adds, such as `NO_PROXY`. */
-function readAddedVariables(
-  { variables }: EngineContainer,
-  service: Fields,
-  { files }: Project,
-): Fields {
-  const own = currentText(environmentOf(files).get("NO_PROXY")?.value);
-  const environment = fieldsOf(service.environment);
-  const changed = Object.entries(variables).filter(([name, value]) => {
-    const [hosts, rest] = String(environment[name]).split(/\$\{NO_PROXY:-\}$/);
-    // podman-compose fills an unset variable in from the service itself.
-    return rest !== undefined && value !== hosts + own && value !== `${hosts}${own || hosts}`;
-  });
-  const absent = Object.keys(environment).filter(
-    (name) => environment[name] && !Object.hasOwn(variables, name),
-  );
-  if (changed.length + absent.length === 0) return {};
-  return { environment: { ...without(environment, ...absent), ...Object.fromEntries(changed) } };
 }

@@ -10,10 +10,10 @@ import { type Destruction, type Installed, nothingInstalled, type OwnData } from
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
-import { addUses, closeUses, findUse } from "../record/allows.ts";
+import { addUses, closeUses } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
 import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
-import { refuseNamesake, type Survey } from "../record/records.ts";
+import { mayTakeOver, refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
@@ -31,7 +31,7 @@ export async function readInstalled(session: Session): Promise<Installed> {
   if (before === undefined && steps.length === 0 && refusals.length > 0) return installed;
 
   const isForeign = refusals.some(({ code }) => code === "foreign-project");
-  const namesake = isForeign || mayTakeOver(session, survey) ? [] : refuseNamesake(survey);
+  const namesake = isForeign || mayTakeOver(session.built, survey) ? [] : refuseNamesake(survey);
   if (namesake.length > 0) return { ...nothingInstalled, refusals: namesake };
 
   const earlier = await summarizeEarlierOutput(session, survey);
@@ -41,13 +41,6 @@ export async function readInstalled(session: Session): Promise<Installed> {
     refusals: isNew && survey.checkout ? survey.checkout.refuseRename() : refusals,
     evidence: { survey, earlier, output: readOutputVersion(session, earlier) },
   };
-}
-
-/** Returns whether the program has an `allow foreign-project` that no earlier run has had. */
-export function mayTakeOver({ built }: Session, { record, formerAllows = [] }: Survey): boolean {
-  return built.resolved.deployment.allowances
-    .filter(({ code }) => code === "foreign-project")
-    .some((allowance) => findUse(allowance, record?.allows ?? formerAllows) === undefined);
 }
 
 /** The guard does not read earlier output that equals the new files, so `earlier` is then missing. */
@@ -235,7 +228,7 @@ function describeStart(session: Session, { history, difference }: Plan): DataRec
   const record = advanceRecord(isRefilled ? survey.record : history.record, wanted, survey);
   const isUpgrade = last.milvus && wanted.milvus && compareVersions(last.milvus, wanted.milvus) < 0;
   // The former owner's marks go, or it could take the cluster back unasked.
-  const isTakenOver = mayTakeOver(session, survey) && refuseNamesake(survey).length > 0;
+  const isTakenOver = mayTakeOver(session.built, survey) && refuseNamesake(survey).length > 0;
   return {
     ...record,
     ...(survey.isReady && isUpgrade && { ready: last.milvus }),

@@ -12,6 +12,7 @@ import { known } from "../../../compiler/read/value.ts";
 import { printCommand } from "../../cluster/advice.ts";
 import { containerOf, isMilvus } from "../../cluster/docker/containers.ts";
 import { runsOn } from "../../cluster/docker/info.ts";
+import { type Checkouts, checkoutsOf } from "../../cluster/docker/namesakes.ts";
 import { isOneOff, projectLabel, type Volume } from "../../cluster/docker/objects.ts";
 import type { Project } from "../../cluster/docker/project.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
@@ -27,7 +28,6 @@ import {
   type Summary,
 } from "./format.ts";
 import { migrateDevices, migrateWindowsPaths } from "./migrations/old-records.ts";
-import { Checkouts } from "./namesakes.ts";
 import {
   listDisks,
   listPlaces,
@@ -36,7 +36,7 @@ import {
   type Survey,
   withoutOutdated,
 } from "./records.ts";
-import { findIgnoredProject, refuseRename, selectVolumes } from "./renames.ts";
+import { findIgnoredProject, refuseRename, refuseTakeOver, selectVolumes } from "./renames.ts";
 import { summarizeView } from "./summary.ts";
 
 const recordLabel = "milvusc.record";
@@ -50,7 +50,7 @@ export class ProjectRecords implements Records {
 
   constructor(project: Project, host: Host) {
     this.#project = project;
-    this.#checkouts = new Checkouts(project, host);
+    this.#checkouts = checkoutsOf(project, host);
   }
 
   async survey(): Promise<Survey> {
@@ -104,8 +104,13 @@ export class ProjectRecords implements Records {
       checkout: {
         isLocal: sharesFiles(this.#project),
         describe: () => this.#checkouts.describe(containers),
-        refuseNamesake: (hasData) =>
-          this.#checkouts.refuseNamesake(containers, hasData && !isForeign ? owner : undefined),
+        refuseNamesake: (hasData) => {
+          const namesake = this.#checkouts.findNamesake(
+            containers,
+            hasData && !isForeign ? owner : undefined,
+          );
+          return namesake === undefined ? [] : [refuseTakeOver(name, namesake)];
+        },
         refuseRename: () => {
           const others = this.#selectFilled(records, unmoved);
           const hasOwnData = others.some(({ cluster }) => cluster.place.project === name);

@@ -5,12 +5,12 @@ import { nameCaveat } from "../../../compiler/project/names.ts";
 import { entriesAt, get } from "../../../compiler/read/node.ts";
 import { projectOfFolder } from "../../../compiler/read/paths.ts";
 import { overriddenProjectName } from "../../../review/changes/pair.ts";
+import type { Checkouts } from "../../cluster/docker/namesakes.ts";
 import { isEmittedName } from "../../cluster/docker/ownership.ts";
 import type { Project } from "../../cluster/docker/project.ts";
 import type { Refusal } from "../installer.ts";
 import { findUse } from "./allows.ts";
 import type { DataRecord } from "./format.ts";
-import type { Checkouts } from "./namesakes.ts";
 
 /** What the engine has of other projects. */
 export interface OtherProjects {
@@ -158,6 +158,19 @@ export function refuseForeignProject(name: string, origin: string): Refusal {
         "cluster file's `target compose` block.",
       "If it's the same cluster, run `milvusc apply` in that checkout. If you used `milvusc import`, " +
         "follow the steps that it printed.",
+    ],
+  };
+}
+
+/** Returns the refusal for a project that belongs to another cluster file, which `namesake` names. */
+export function refuseTakeOver(name: string, namesake: string): Refusal {
+  return {
+    code: "foreign-project",
+    reason: `the Compose project "${name}" belongs to ${namesake}`,
+    remedy: [
+      "To run both clusters, set `project NEW-NAME` in this cluster file's `target compose` block.",
+      'If both files describe the same cluster, add `allow foreign-project "REASON"` to this file instead, ' +
+        "with a reason you haven't used before.",
     ],
   };
 }

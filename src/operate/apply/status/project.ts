@@ -2,9 +2,13 @@
 
 import type { Host } from "../../../base/host/host.ts";
 import { findProjectComponents } from "../../cluster/docker/components.ts";
+import { isMilvus } from "../../cluster/docker/containers.ts";
+import { labelOf } from "../../cluster/docker/objects.ts";
 import { type Project, readLocation } from "../../cluster/docker/project.ts";
 import { Failure } from "../../cluster/tools.ts";
+import type { Refusal } from "../installer.ts";
 import { ProjectRecords } from "../record/docker.ts";
+import { mayTakeOver, refuseNamesake } from "../record/records.ts";
 import { refuseForeignProject, refuseOtherName } from "../record/renames.ts";
 import type { Inspected } from "./status.ts";
 
@@ -17,11 +21,12 @@ export async function inspectProject(
   host: Host,
   openAs: (name: string) => Promise<Project | undefined>,
 ): Promise<Inspected> {
-  const { location, containers } = await readLocation(written);
-  if (location.kind === "foreign") {
-    const { reason, remedy } = refuseForeignProject(written.name, location.origin);
-    throw new Failure(reason, remedy);
-  }
+  const { location, containers, isFromHere } = await readLocation(written);
+  if (location.kind === "foreign") fail(refuseForeignProject(written.name, location.origin));
+
+  const named = containers.filter((container) => labelOf(container, "project") === written.name);
+  if (location.kind === "own" && !isFromHere && named.some(isMilvus))
+    await requireOwnCheckout(written, host);
 
   const project = (location.kind !== "own" && (await openAs(location.name))) || written;
   if (project !== written) {
@@ -36,4 +41,15 @@ export async function inspectProject(
     records: new ProjectRecords(project, host),
     readComponents: async () => findProjectComponents(project, containers),
   };
+}
+
+/** Another cluster file may generate files like ours. Telling it from a checkout of ours takes Git and the record. */
+async function requireOwnCheckout(project: Project, host: Host): Promise<void> {
+  const survey = await new ProjectRecords(project, host).survey();
+  const [refusal] = mayTakeOver(project.built, survey) ? [] : refuseNamesake(survey);
+  if (refusal) fail(refusal);
+}
+
+function fail({ reason, remedy }: Refusal): never {
+  throw new Failure(reason, remedy);
 }

@@ -1,9 +1,10 @@
 /** Finds the engine and the containers of deployments whose files anybody may have written. */
 
-import { UsageError } from "../../../base/host/host.ts";
+import { type Host, UsageError } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
@@ -14,10 +15,12 @@ import {
   readDeployment,
   type Workspace,
 } from "../deployment.ts";
+import type { Files } from "../observations/observations.ts";
 import type { OpenSession } from "../session.ts";
 import { chooseProgram, programs } from "./choice.ts";
 import { hostPath, isMilvus, projectOrContainerName } from "./containers.ts";
-import { locateProject, type ProjectFiles } from "./locate.ts";
+import { isStartedHere, locateProject, type ProjectFiles } from "./locate.ts";
+import { Checkouts } from "./namesakes.ts";
 import { type Inspected, labelOf } from "./objects.ts";
 import type { Project } from "./project.ts";
 import { type Survey, surveyEngine } from "./survey.ts";
@@ -32,6 +35,8 @@ export interface ProjectQuery {
   readonly folder: string | undefined;
   /** Whether the user has named files, which then count even if the containers come from others. */
   readonly hasNamedFiles: boolean;
+  /** Returns the cluster that these files were generated from, if its cluster file can be read. */
+  resolveSource(files: Files): Promise<Resolved | undefined>;
 }
 
 /** A project on one engine, with the files that it's compared with. */
@@ -60,7 +65,7 @@ export async function findProject(
     for (const deployment of fitting.length > 0 ? fitting : [undefined])
       candidates.push(
         query.name === undefined
-          ? locate(workspace, survey, deployment, query.folder)
+          ? await locate(workspace, survey, deployment, query)
           : selectProject(survey, deployment, query.name),
       );
     if (candidates.some(({ own }) => own.length > 0)) break;
@@ -97,15 +102,15 @@ function selectProject(
   return { survey, deployment, place, own };
 }
 
-function locate(
+async function locate(
   { host }: Workspace,
   survey: Survey,
   deployment: Deployment | undefined,
-  searched = ".",
-): FoundProject {
+  query: ProjectQuery,
+): Promise<FoundProject> {
   const { paths, cwd } = host;
   const { files, view } = deployment ?? {};
-  const folder = files?.folder ?? paths.resolve(cwd, searched);
+  const folder = files?.folder ?? paths.resolve(cwd, query.folder ?? ".");
   const written = projectOf(deployment);
   const name = files?.ownerProject ?? written;
 
@@ -131,8 +136,34 @@ function locate(
   const read = (path: string): string | undefined => contentOf(host, path);
   const disk = { machine: survey.session.machine, paths, read };
   const location = locateProject(survey.all ?? [], wanted, disk);
-  if (location.kind === "foreign") return { survey, deployment, place: name, own: [] };
-  return selectProject(survey, deployment, location.kind === "own" ? name : location.name);
+  if (location.kind === "other-name" || location.kind === "overruled-name")
+    return selectProject(survey, deployment, location.name);
+
+  const project = selectProject(survey, deployment, name);
+  const isForeign =
+    location.kind === "foreign" ||
+    (!isStartedHere(project.own, wanted, disk) && (await isNamesake(host, project, wanted, query)));
+  return isForeign ? { ...project, own: [] } : project;
+}
+
+/** The doctor's commands can't read the saved state, so it goes by the folder that the containers come from. */
+async function isNamesake(
+  host: Host,
+  { survey, deployment, own }: FoundProject,
+  { name, generated }: ProjectFiles,
+  query: ProjectQuery,
+): Promise<boolean> {
+  const milvus = own.filter(isMilvus);
+  if (!deployment || !generated || name === undefined || milvus.length === 0) return false;
+
+  const resolved = await query.resolveSource(deployment.files);
+  const allowances = resolved?.deployment.allowances ?? [];
+  if (!resolved || allowances.some(({ code }) => code === "foreign-project")) return false;
+
+  const folder = host.paths.dirname(generated.includer ?? generated.path);
+  const files = { project: name, resolved, main: generated.path, folder };
+  const checkouts = new Checkouts(files, host, survey.session.machine);
+  return checkouts.findNamesake(milvus, undefined) !== undefined;
 }
 
 /** Returns the candidates on the engine that `apply` would choose, if both are installed and neither has containers. */

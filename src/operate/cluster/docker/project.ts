@@ -164,14 +164,15 @@ export function describeFiles(project: Project): readonly [ProjectFiles, LocalDi
 /** Returns where the project's files run, with the containers that were read to find out. */
 export async function readLocation(
   project: Project,
-): Promise<{ readonly location: Location; readonly containers: readonly Inspected[] }> {
+): Promise<{ location: Location; containers: readonly Inspected[]; isFromHere: boolean }> {
   const [files, disk] = describeFiles(project);
   const list = async (label: string): Promise<readonly Inspected[]> =>
     (await project.engine.containers(label)).filter((container) => !isOneOff(container));
 
   const named = await list(`${projectLabel}=${project.name}`);
-  const containers = isStartedHere(named, files, disk) ? named : await list(projectLabel);
-  return { location: locateProject(containers, files, disk), containers };
+  const isFromHere = isStartedHere(named, files, disk);
+  const containers = isFromHere ? named : await list(projectLabel);
+  return { location: locateProject(containers, files, disk), containers, isFromHere };
 }
 
 /** Returns the containers, networks and volumes of the project's engine. */

@@ -5,7 +5,7 @@
 
 import { type Environment, interpolate } from "../../../compiler/project/variables.ts";
 import { isCheckMount } from "../../../compiler/read/cluster/data-check.ts";
-import { fieldsOf, isSame, without } from "../../../compiler/read/fields.ts";
+import { fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
 import { fileOf, get, itemsAt } from "../../../compiler/read/node.ts";
 import { normalPath } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
@@ -14,10 +14,11 @@ import { reader } from "../../../review/readers/compose/reader.ts";
 import { environmentOf } from "../files.ts";
 import type { Container, Observations } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";
+import { finalName } from "./project.ts";
 
 type Fields = Record<string, unknown>;
 
-interface Surroundings {
+interface DocumentParts {
   readonly environment: Environment;
   readonly folder: string;
   /** These two grow while the services are written. */
@@ -36,7 +37,7 @@ export function runningView(
   given: Given,
 ): View | undefined {
   const root = fieldsOf(file?.root.value);
-  const around: Surroundings = {
+  const parts: DocumentParts = {
     environment: environmentOf(seen.files),
     folder: seen.files?.folder ?? "",
     volumes: { ...fieldsOf(root.volumes) },
@@ -53,13 +54,13 @@ export function runningView(
   for (const name of new Set([...written.map((one) => one.name), ...byService.keys()])) {
     const [workload, all] = [written.find((one) => one.name === name), byService.get(name)];
     if (workload && isAssumed(workload)) services.set(name, workload.node?.value);
-    else if (all) services.set(name, serviceOf(all, workload, around));
+    else if (all) services.set(name, serviceOf(all, workload, parts));
   }
   const document = {
     ...root,
     services: Object.fromEntries(services),
-    ...(Object.keys(around.volumes).length > 0 && { volumes: around.volumes }),
-    ...(Object.keys(around.networks).length > 0 && { networks: around.networks }),
+    ...(Object.keys(parts.volumes).length > 0 && { volumes: parts.volumes }),
+    ...(Object.keys(parts.networks).length > 0 && { networks: parts.networks }),
   };
   const source = { name: "the running containers", text: "" };
   return reader.read([fileOf(source, [document])], given).value;
@@ -68,16 +69,17 @@ export function runningView(
 function serviceOf(
   all: readonly Container[],
   workload: Workload | undefined,
-  around: Surroundings,
+  parts: DocumentParts,
 ): Fields {
   const own = fieldsOf(workload?.node?.value);
   const patched = all.map((container) => ({
     ...own,
-    ...processOf(container, workload, around),
+    ...processOf(container, workload, parts),
+    ...containerNameOf(container, workload),
     ...limitsOf(container, workload),
-    ...mountsOf(container, workload, around),
+    ...mountsOf(container, workload, parts),
     ...portsOf(container, workload),
-    ...networksOf(container, workload, around),
+    ...networksOf(container, workload, parts),
   }));
   // One replica that differs is enough.
   const service = patched.find((one) => !isSame(one, own)) ?? own;
@@ -91,7 +93,7 @@ function literal(text: string): string {
 function processOf(
   container: Container,
   workload: Workload | undefined,
-  { environment }: Surroundings,
+  { environment }: DocumentParts,
 ): Fields {
   const own = fieldsOf(workload?.node?.value);
   const resolved = (value: unknown): string | undefined =>
@@ -130,7 +132,7 @@ function processOf(
   const labels = Object.entries(container.labels ?? {});
   if (labels.some(([name, value]) => differs(fieldsOf(own.labels)[name], value)))
     patch.labels = { ...fieldsOf(own.labels), ...container.labels };
-  return { ...patch, ...variablesOf(container, workload) };
+  return { ...patch, ...variablesOf(container, workload, environment) };
 }
 
 function plainImage(image: string): string {
@@ -142,21 +144,42 @@ function plainCommand(command: string): string {
   return command.replace(/[\s"'\\]/g, "");
 }
 
-function variablesOf({ variables, inherited }: Container, workload: Workload | undefined): Fields {
+function containerNameOf({ name }: Container, workload: Workload | undefined): Fields {
+  const wanted = fieldsOf(workload?.definition).container_name;
+  return wanted === undefined || wanted === finalName(name) ? {} : { container_name: name };
+}
+
+function variablesOf(
+  { variables, inherited }: Container,
+  workload: Workload | undefined,
+  environment: Environment,
+): Fields {
+  const fields = fieldsOf(get(workload?.node, "environment")?.value);
   const wanted = workload?.variables ?? new Map<string, never>();
   const changed = Object.entries(variables).filter(([name, value]) => {
     const written = wanted.get(name)?.value;
     if (written !== undefined)
       return value !== hiddenAsWritten && (resolvedOf(written) ?? value) !== value;
+
+    // The reader leaves out the exceptions from a proxy that milvusc adds. Those of the shell follow them.
+    const [hosts, rest] = String(fields[name]).split(/\$\{NO_PROXY:-\}$/);
+    if (rest !== undefined) {
+      const ofShell = currentText(environment.get("NO_PROXY")?.value);
+      // podman-compose fills an unset variable in from the service itself.
+      return value !== hosts + ofShell && value !== `${hosts}${ofShell || hosts}`;
+    }
+
     // The Docker client adds its proxy settings to each container, also to a new one.
     const isAdded = inherited?.includes(name) ?? workload !== undefined;
     return !isAdded && !proxyVariable.test(name);
   });
-  const lacking = [...wanted].flatMap(([name, { value }]) =>
-    Object.hasOwn(variables, name) || !resolvedOf(value) ? [] : name,
+  const isSet = (name: string): boolean =>
+    wanted.has(name) ? Boolean(resolvedOf(wanted.get(name)?.value)) : Boolean(fields[name]);
+  const lacking = [...new Set([...wanted.keys(), ...Object.keys(fields)])].filter(
+    (name) => !Object.hasOwn(variables, name) && isSet(name),
   );
   if (changed.length + lacking.length === 0) return {};
-  const own = without(fieldsOf(get(workload?.node, "environment")?.value), ...lacking);
+  const own = without(fields, ...lacking);
   const shared = lacking.filter((name) => wanted.get(name)?.isShared).map((name) => [name, ""]);
   const actual = changed.map(([name, value]) => [name, literal(value)]);
   return { environment: { ...own, ...Object.fromEntries([...shared, ...actual]) } };
@@ -209,7 +232,7 @@ function isSameMount(
 function mountsOf(
   { mounts }: Container,
   workload: Workload | undefined,
-  { folder, volumes }: Surroundings,
+  { folder, volumes }: DocumentParts,
 ): Fields {
   const wanted = workload?.mounts ?? [];
   const kept = wanted.filter((mount) => {
@@ -273,14 +296,16 @@ function portsOf({ ports }: Container, workload: Workload | undefined): Fields {
 function networksOf(
   container: Container,
   workload: Workload | undefined,
-  { networks }: Surroundings,
+  { networks }: DocumentParts,
 ): Fields {
   const actual = container.networks.map(({ name }) => name);
   const wanted = (workload?.networks ?? []).map(({ name }) => currentText(name));
   // An engine may connect a container to its networks only when it starts.
   const isUnknown =
     container.state !== "running" || get(workload?.node, "network_mode") !== undefined;
-  if (workload && (isUnknown || isSame(actual.toSorted(), wanted.toSorted()))) return {};
+  if (workload && isUnknown) return {};
+  if (workload && isSame(actual.toSorted(), wanted.toSorted()))
+    return aliasesOf(container, workload);
   if (actual.includes("host")) return { network_mode: "host" };
   const entries = container.networks.map(({ name, aliases }) => {
     const key = workload?.networks.find((one) => currentText(one.name) === name)?.key ?? name;
@@ -288,4 +313,44 @@ function networksOf(
     return [key, { aliases: [container.name, ...aliases] }];
   });
   return { networks: Object.fromEntries(entries) };
+}
+
+/** Returns the `networks` of a container that is on the right networks, if it has other names there. */
+function aliasesOf(container: Container, workload: Workload): Fields {
+  const service = fieldsOf(workload.node?.value);
+  const written = fieldsOf(service.networks);
+  const entries = workload.networks.map(({ name, key }) => {
+    const network = container.networks.find((other) => other.name === currentText(name));
+    const aliases = network && findOtherAliases(container, network, service, key);
+    return { key, aliases };
+  });
+  if (entries.every(({ aliases }) => aliases === undefined)) return {};
+
+  const options = entries.map(({ key, aliases }) => [
+    key,
+    { ...fieldsOf(written[key]), ...(aliases && { aliases }) },
+  ]);
+  return { networks: Object.fromEntries(options) };
+}
+
+/** Returns the aliases that a container has on a network, unless its service gives it exactly those. */
+export function findOtherAliases(
+  { name, service: serviceName }: Container,
+  network: Container["networks"][number],
+  service: Fields,
+  key: string,
+): readonly string[] | undefined {
+  // The engine adds these by itself.
+  const isImplicit = (alias: string): boolean =>
+    alias === serviceName || alias === service.hostname || finalName(alias) === finalName(name);
+  const wanted = listOf(fieldsOf(fieldsOf(service.networks)[key]).aliases)
+    .map(String)
+    .filter((alias) => !isImplicit(alias));
+  const actual = network.aliases.filter((alias) => !isImplicit(alias));
+
+  // A name with a variable can be any name.
+  const isAsWritten =
+    actual.length === new Set(wanted).size &&
+    wanted.every((alias) => alias.includes("$") || actual.includes(alias));
+  return isAsWritten || String(service.hostname).includes("$") ? undefined : actual;
 }

@@ -2,17 +2,43 @@
  * Tells another checkout of a program from a "namesake": another program with the same Compose project. Two programs
  * differ if they are in unrelated repositories, or stand side by side in one. So do two clusters of one file.
  */
+
 import type { Host } from "../../../base/host/host.ts";
+import type { Machine } from "../../../base/host/machine.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
 import { settingsNamed } from "../../../compiler/model/target-settings.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
-import { type Inspected, labelOf } from "../../cluster/docker/objects.ts";
-import { listComposeFiles } from "../../cluster/docker/origin.ts";
-import type { Project } from "../../cluster/docker/project.ts";
-import type { Refusal } from "../installer.ts";
-import type { Checkout } from "./format.ts";
 import { findTop, hadOtherRepository, readMarks, searchedCommits } from "./marks.ts";
+import { type Inspected, labelOf } from "./objects.ts";
+import { listComposeFiles } from "./origin.ts";
+import type { Project } from "./project.ts";
+
+/** What the saved state keeps of a checkout. Earlier releases kept less. */
+export interface Checkout {
+  readonly folder: string;
+  readonly program?: string | undefined;
+  readonly file?: string | undefined;
+  readonly marks: string[];
+  readonly origins?: string[] | undefined;
+}
+
+/** The files of this checkout. Paths may be relative to the current folder. */
+export interface CheckoutFiles {
+  readonly project: string;
+  readonly resolved: Resolved;
+  /** The generated Compose file. */
+  readonly main: string;
+  /** Where Compose runs, which is an application's folder if that includes the file. */
+  readonly folder: string;
+}
+
+/** Returns the checkouts as they look from an open project. */
+export function checkoutsOf({ name, built, main, folder, engine }: Project, host: Host): Checkouts {
+  const files = { project: name, resolved: built.resolved, main: main.path, folder };
+  return new Checkouts(files, host, engine.tools.environment.machine);
+}
 
 /** Who has started a project: a checkout, and the name of the cluster in its program. */
 export type Owner = Checkout & { readonly cluster?: string | undefined };
@@ -26,19 +52,21 @@ export class Checkouts {
   readonly file: string;
   readonly hasWrittenProject: boolean;
   readonly #program: string;
-  readonly #project: Project;
+  readonly #files: CheckoutFiles;
   readonly #host: Host;
+  readonly #machine: Machine;
   #marks: string[] | undefined;
 
-  constructor(project: Project, host: Host) {
-    const { paths, built } = project;
-    const { origins, deployment } = built.resolved;
-    const program = paths.resolve(origins.placeOf([]).source.name);
-    this.#project = project;
+  constructor(files: CheckoutFiles, host: Host, machine: Machine) {
+    const { paths, cwd } = host;
+    const { origins, deployment } = files.resolved;
+    const program = paths.resolve(cwd, origins.placeOf([]).source.name);
+    this.#files = { ...files, folder: paths.resolve(cwd, files.folder) };
     this.#host = host;
+    this.#machine = machine;
     this.#program = paths.basename(program);
     this.folder = this.#realPath(paths.dirname(program));
-    this.file = paths.resolve(project.main.path);
+    this.file = paths.resolve(cwd, files.main);
     this.hasWrittenProject = settingsNamed(deployment, "compose", "project").length > 0;
   }
 
@@ -55,27 +83,11 @@ export class Checkouts {
     };
   }
 
-  /** Returns a refusal if another program has started Milvus' containers, or is recorded for data that exists. */
-  refuseNamesake(
-    containers: readonly Inspected[],
-    recorded: Owner | undefined,
-  ): readonly Refusal[] {
-    const [namesake] = this.#listOwners(containers, recorded).flatMap(
-      (owner) => this.nameIfOther(owner) ?? [],
-    );
-    if (namesake === undefined) return [];
-
-    return [
-      {
-        code: "foreign-project",
-        reason: `the Compose project "${this.#project.name}" belongs to ${namesake}`,
-        remedy: [
-          "To run both clusters, set `project NEW-NAME` in this cluster file's `target compose` block.",
-          'If both files describe the same cluster, add `allow foreign-project "REASON"` to this file instead, ' +
-            "with a reason you haven't used before.",
-        ],
-      },
-    ];
+  /** Names another program that has started Milvus' containers, or is recorded for data that exists. */
+  findNamesake(containers: readonly Inspected[], recorded: Owner | undefined): string | undefined {
+    return this.#listOwners(containers, recorded)
+      .map((owner) => this.nameIfOther(owner))
+      .find(Boolean);
   }
 
   /** Returns the program of this checkout as a message names it, unless that is our program. */
@@ -115,17 +127,15 @@ export class Checkouts {
 
   /** Returns whether a folder exists, and is none of those from which this checkout starts the cluster. */
   isOtherFolder(folder: string): boolean {
-    const { paths, built } = this.#project;
-    const own = [this.folder, this.#project.folder, built.folder].map((path) =>
-      this.#realPath(paths.resolve(path)),
-    );
+    const folders = [this.folder, this.#files.folder, this.#host.paths.dirname(this.file)];
+    const own = folders.map((path) => this.#realPath(path));
     return (
       this.#host.kindFollowingLinks(folder) === "directory" && !own.includes(this.#realPath(folder))
     );
   }
 
   isGone(folder: string): boolean {
-    return this.#project.engine.tools.environment.machine.statusOf(folder) === null;
+    return this.#machine.statusOf(folder) === null;
   }
 
   /** A program that has moved leaves no file behind that names its cluster or its project. */
@@ -135,8 +145,8 @@ export class Checkouts {
     if (isOurFile) return this.#nameIfSibling(cluster);
     if (host.kindFollowingLinks(folder) !== "directory") return undefined;
 
-    const { name, built } = this.#project;
-    const names = [name, built.resolved.deployment.name, cluster];
+    const { project, resolved } = this.#files;
+    const names = [project, resolved.deployment.name, cluster];
     const files = program ? [program] : host.list(folder).filter((file) => file.endsWith(".mvs"));
     const path = files
       .map((file) => host.paths.join(folder, file))
@@ -150,8 +160,7 @@ export class Checkouts {
 
   /** A child inherits `project`. A cluster that was only renamed is no longer in the file. */
   #nameIfSibling(cluster: string | undefined): string | undefined {
-    if (cluster === undefined || cluster === this.#project.built.resolved.deployment.name)
-      return undefined;
+    if (cluster === undefined || cluster === this.#files.resolved.deployment.name) return undefined;
 
     const text = contentOf(this.#host, this.#host.paths.join(this.folder, this.#program)) ?? "";
     const headers = text.matchAll(/(?:^|>)\s*cluster\s+([\w-]+)/gm);
@@ -161,7 +170,7 @@ export class Checkouts {
 
   /** Compose keeps the old folder in the labels of an unchanged container, so the record speaks for those it knows. */
   #listOwners(containers: readonly Inspected[], recorded: Owner | undefined): readonly Owner[] {
-    const { paths, folder: here } = this.#project;
+    const { paths } = this.#host;
     const isRecorded = (origin: string): boolean =>
       recorded !== undefined &&
       (this.isGone(origin) ||
@@ -174,7 +183,7 @@ export class Checkouts {
         if (
           origin === undefined ||
           isRecorded(origin) ||
-          this.#realPath(origin) === this.#realPath(paths.resolve(here))
+          this.#realPath(origin) === this.#realPath(this.#files.folder)
         )
           return [];
 
@@ -216,7 +225,7 @@ export class Checkouts {
   }
 
   #realPath(path: string): string {
-    return this.#project.engine.tools.environment.machine.realPath(path);
+    return this.#machine.realPath(path);
   }
 }
 
