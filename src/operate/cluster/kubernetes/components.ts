@@ -11,9 +11,9 @@ import {
 import type { Container } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";
 import { type Workload as Controller, kinds, type Pod } from "./kinds.ts";
+import { isMember } from "./members.ts";
 import type { Namespace } from "./namespace.ts";
 import { isWorkload, type KubeObject } from "./objects.ts";
-import { managerLabel } from "./ownership.ts";
 import { containersOf, ownerOf } from "./pods.ts";
 import { routesOf, writtenFirst } from "./services.ts";
 
@@ -29,7 +29,7 @@ export function findComponents(
     .filter(({ metadata, status }) => !metadata.deletionTimestamp && status?.phase !== "Failed");
   const services = ofKind("Service").map((object) => kinds.service.parse(object));
 
-  const isOurs = (pod: Pod): boolean => namespace.isOfCluster(pod) && isKnownPod(pod);
+  const isOurs = (pod: Pod): boolean => isMember(pod, namespace.instance);
   const pods = allPods.filter(isOurs);
   const controllers = objects
     .filter(isWorkload)
@@ -45,12 +45,6 @@ export function findComponents(
     listLogCommands: (containers, options) =>
       containers.map((container) => createLogCommand(namespace, container, options)),
   };
-}
-
-/** The release of a parent chart also has the pods of an application. */
-function isKnownPod(pod: Pod): boolean {
-  const isGenerated = pod.metadata.labels?.[managerLabel] === "milvusc";
-  return isGenerated || containersOf(pod, 0).some((container) => identityOf(container).product);
 }
 
 function templateOf({ metadata, spec }: Controller): Pod {

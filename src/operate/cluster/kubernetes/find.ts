@@ -1,5 +1,6 @@
 /** Finds the context, the namespace and the release of deployments whose files anybody may have written. */
 
+import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { kubernetesCommands } from "../commands.ts";
 import { contextOptions } from "../context.ts";
@@ -8,6 +9,7 @@ import { parsed } from "../output.ts";
 import type { OpenSession, Session } from "../session.ts";
 import { hasLoginHelper, kubeconfig } from "./login.ts";
 import type { Namespace } from "./namespace.ts";
+import { instanceNameOf } from "./pods.ts";
 
 /** What the user has said about the namespace. */
 export interface NamespaceQuery {
@@ -51,11 +53,17 @@ export async function findNamespace(
   return {
     deployment,
     name: query.namespace ?? placeIn(deployment, "namespace") ?? current.namespace ?? "default",
-    release: query.release ?? placeIn(deployment, "release"),
+    release: query.release ?? placeIn(deployment, "release") ?? generatedInstanceOf(deployment),
     context: named ?? current.context,
     isContextNamed: named !== undefined,
     needsLogin: current.needsLogin,
   };
+}
+
+/** Generated manifests have no release, but a label that tells their pods from those of another Milvus. */
+function generatedInstanceOf(deployment: Deployment | undefined): string | undefined {
+  const isGenerated = readStamp(deployment?.files.main[0]?.text ?? "") !== undefined;
+  return isGenerated && deployment?.view ? instanceNameOf(deployment.view) : undefined;
 }
 
 /** Returns what `findNamespace` does, for a namespace that is open already. */

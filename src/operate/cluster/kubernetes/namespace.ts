@@ -12,9 +12,10 @@ import { type Command, type Environment, Failure, Tools } from "../tools.ts";
 import type { Pod } from "./kinds.ts";
 import { readOwnLabels } from "./labels.ts";
 import { logIn, readKubeContext } from "./login.ts";
+import { isOfInstance } from "./members.ts";
 import { type KubeObject, kubeObject } from "./objects.ts";
 import { instanceLabel, type Owner } from "./ownership.ts";
-import { containersOf, instanceNameOf, instanceOf } from "./pods.ts";
+import { containersOf, instanceNameOf } from "./pods.ts";
 import { parseObjects, parseReading, printObjects, type Reading } from "./reader.ts";
 
 export { instanceLabel };
@@ -70,10 +71,9 @@ export class Namespace {
     return written ? kubeObject.parse(written.value) : this.withLabels(plain);
   }
 
-  /** Returns whether an object has the label of this cluster. The operator installs each store as its own release. */
+  /** Returns whether an object has the label of this cluster. */
   isOfCluster(object: Pick<Pod, "metadata">): boolean {
-    const suffixes = ["", "-etcd", "-minio", "-kafka", "-pulsar"];
-    return suffixes.some((suffix) => instanceOf(object) === this.instance + suffix);
+    return isOfInstance(object, this.instance);
   }
 
   kubectl(...words: readonly string[]): Command {

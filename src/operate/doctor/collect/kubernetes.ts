@@ -11,6 +11,7 @@ import {
   type Pod,
   type Workload,
 } from "../../cluster/kubernetes/kinds.ts";
+import { selectMembers } from "../../cluster/kubernetes/members.ts";
 import { nameUnreadyNodes, selectedNodeKey } from "../../cluster/kubernetes/nodes.ts";
 import { kubeObject } from "../../cluster/kubernetes/objects.ts";
 import {
@@ -105,7 +106,7 @@ export async function observeKubernetes(
     metadata,
     spec: spec?.template?.spec ?? {},
   });
-  const isOurs = selector([...(allPods ?? []), ...allWorkloads.map(asPod)], release);
+  const isOurs = selectMembers([...(allPods ?? []), ...allWorkloads.map(asPod)], release, files);
   const clusterPods = (allPods ?? []).filter(isOurs);
   const pods = clusterPods.filter(({ metadata }) => !metadata.deletionTimestamp);
   const unreadyNodes = nameUnreadyNodes(nodes ?? [], allPods ?? []);
@@ -300,25 +301,6 @@ function placedContainersOf(
 
 function isHelms({ metadata }: Workload): boolean {
   return metadata.labels?.["app.kubernetes.io/managed-by"] === "Helm";
-}
-
-/** The operator installs the stores of `NAME` as `NAME-etcd` and so on. Pods without such labels all count. */
-function selector(all: readonly Pod[], release: string | undefined): (pod: Pod) => boolean {
-  const rolesOf = (pod: Pod): readonly string[] =>
-    containersOf(pod, 0).map((one) => identityOf(one).role);
-  const milvus = all.filter((one) => rolesOf(one).includes("milvus")).map(instanceOf);
-  const names = release === undefined ? milvus : [release];
-  return (pod) => {
-    const instance = instanceOf(pod);
-    const isKnown = containersOf(pod, 0).some((one) => identityOf(one).product !== undefined);
-    const isOfRelease = (name: string | undefined): boolean =>
-      name === undefined ||
-      instance === name ||
-      instance?.replace(/-(?:etcd|minio|pulsar|kafka)$/, "") === name;
-    if (instance === undefined) return isKnown && names.length > 0;
-    const isOursByLabel = pod.metadata.labels?.["app.kubernetes.io/managed-by"] === "milvusc";
-    return (isKnown || isOursByLabel) && names.some(isOfRelease);
-  };
 }
 
 function withoutSidecars(all: readonly Container[]): readonly Container[] {
