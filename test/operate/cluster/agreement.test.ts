@@ -51,7 +51,11 @@ function expectSameState({ status, doctor }) {
 
   if (status.state === "running")
     expect({ hasMilvus, isAllReady }).toEqual({ hasMilvus: true, isAllReady: true });
-  if (["ready", "running"].includes(doctor.status)) expect(status.state).toBe("running");
+  // The doctor finds a deleted store by connecting to it, which these tools don't permit. It then confirms nothing.
+  if (["ready", "running"].includes(doctor.status))
+    expect([status.state, doctor.status]).toEqual(
+      status.missing.length > 0 ? ["unhealthy", "running"] : ["running", doctor.status],
+    );
   if (doctor.status === "stopped") expect(status.state).toBe("stopped");
   if (["stopped", "not-installed"].includes(status.state))
     expect(doctor.containers.filter(({ condition }) => condition === "ready")).toEqual([]);
@@ -311,7 +315,7 @@ describe.each(["k8s", "helm"])("on %s", (target) => {
 
       const wouldChange = plan.steps.length > 0 || refusals.length > 0;
       if (status.state === "running") {
-        expect(wouldChange).toBe(false);
+        expect(wouldChange).toBe(scene.conditions.includes("orphaned"));
         expect(findings.filter((code) => code.startsWith("drifted-"))).toEqual([]);
       }
       if (["stopped", "not-installed"].includes(status.state)) expect(wouldChange).toBe(true);
