@@ -140,18 +140,32 @@ export function diagnosticOf(
   };
 }
 
+/** The title of a fix: any words, or the result of `using` or `adding`. */
+export type FixTitle = string | Pick<Fix, "title" | "writes">;
+
+export function using(text: string): Pick<Fix, "title" | "writes"> {
+  return { title: `use \`${text}\``, writes: text };
+}
+
+export function adding(text: string): Pick<Fix, "title" | "writes"> {
+  return { title: `add \`${text}\``, writes: text };
+}
+
+export function createFix(title: FixTitle, safe: boolean, edits: readonly Edit[]): Fix {
+  return { ...(typeof title === "string" ? { title } : title), safe, edits };
+}
+
 /** A fix that replaces the span with the text. */
 export function writeFix(span: Span, text: string, safe = true): Fix {
-  const verb = span.start === span.end ? "add" : "use";
-  return { title: `${verb} \`${text}\``, safe, edits: [{ span, text }] };
+  return createFix(span.start === span.end ? adding(text) : using(text), safe, [{ span, text }]);
 }
 
-export function safeFix(title: string, ...edits: { span: Span; text: string }[]): Fix {
-  return { title, safe: true, edits };
+export function safeFix(title: FixTitle, ...edits: { span: Span; text: string }[]): Fix {
+  return createFix(title, true, edits);
 }
 
-export function unsafeFix(title: string, ...edits: { span: Span; text: string }[]): Fix {
-  return { title, safe: false, edits };
+export function unsafeFix(title: FixTitle, ...edits: { span: Span; text: string }[]): Fix {
+  return createFix(title, false, edits);
 }
 
 /** Marks a fix that decides where a statement or block starts or ends. See guesses.ts. */

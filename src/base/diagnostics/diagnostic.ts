@@ -21,6 +21,8 @@ export interface Edit {
 /** A change that fixes the problem. It is `safe` if the mistake has one possible meaning: `--fix` applies it. */
 export interface Fix {
   readonly title: string;
+  /** Set if the title only says to write this text. A report leaves out such a title where the text is shown anyway. */
+  readonly writes?: string | undefined;
   readonly safe: boolean;
   /** The fix assumes where a statement or block starts or ends. It stays safe only if that gives a valid line. */
   readonly isTentative?: boolean;

@@ -5,7 +5,7 @@ import type { Keyword } from "../../../grammar/vocabulary.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { ParentCount } from "../model/origins.ts";
 import type * as ast from "../syntax/ast.ts";
-import type { Surroundings } from "./dictionary/question.ts";
+import type { StatementContext } from "./dictionary/question.ts";
 
 /** The names allowed in a cluster's body or in a block. */
 export interface Scope {
@@ -17,7 +17,7 @@ export interface Scope {
   /** The statement that owns the block, such as `proxy` in `proxy { … }`. Undefined for a cluster's body. */
   readonly owner?: string;
   readonly ownerEntry?: ast.Entry;
-  readonly surroundings: Surroundings;
+  readonly surroundings: StatementContext;
 }
 
 export function lookUp({ entries, open }: Scope, name: string): Entry | undefined {

@@ -85,7 +85,9 @@ function moveInto(cluster: BoundCluster, fix: Fix): Fix | undefined {
   ];
 
   const hasSameEffect = summary !== "" && effectOf(edits, cluster).summary === summary;
-  return hasSameEffect ? { ...fix, title: `${fix.title} in the child cluster`, edits } : undefined;
+  return hasSameEffect
+    ? { ...fix, title: `${fix.title} in the child cluster`, writes: undefined, edits }
+    : undefined;
 }
 
 /** Knows who inherits from whom, and which fixes each cluster asks for. */
@@ -181,7 +183,10 @@ function joinEqualFindings(diagnostics: readonly Diagnostic[]): readonly Diagnos
       const isSame = apart.every(({ title }) => title === fix.title);
       return {
         ...fix,
-        title: isSame ? fix.title : `${fix.title}, and do the same for the other child clusters`,
+        ...(!isSame && {
+          title: `${fix.title}, and do the same for the other child clusters`,
+          writes: undefined,
+        }),
         edits: uniqueBy(
           apart.flatMap(({ edits }) => edits),
           keyOfEdit,

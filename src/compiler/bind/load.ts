@@ -1,5 +1,5 @@
 /** Loads a file and its imports, each once, and lists the clusters visible from a file. */
-import { createReport, safeFix } from "../../base/diagnostics/define.ts";
+import { createReport, safeFix, using } from "../../base/diagnostics/define.ts";
 import {
   createCollector,
   type Diagnostic,
@@ -105,7 +105,7 @@ const outsideHelp =
 function withExtension({ file }: ast.Import, source: SourceFile, read: Load): readonly Fix[] {
   const meant = `${file.text}.mvs`;
   if (file.text.endsWith(".mvs") || "problem" in read(meant, source)) return [];
-  return [safeFix(`use \`"${meant}"\``, { span: file.span, text: `"${meant}"` })];
+  return [safeFix(using(`"${meant}"`), { span: file.span, text: `"${meant}"` })];
 }
 
 /** Adds a label at the import that loaded the file. */

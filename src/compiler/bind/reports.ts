@@ -4,7 +4,7 @@ import { argumentTypes } from "../../../grammar/arguments.ts";
 import { argumentsOf } from "../../../grammar/describe.ts";
 import type { Argument, Entry } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
-import { nearestFix, unsafeFix, writeFix } from "../../base/diagnostics/define.ts";
+import { nearestFix, unsafeFix, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { type Suggestion, suggest } from "../../base/diagnostics/suggest.ts";
 import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
@@ -65,7 +65,7 @@ export function reportWrongValue(
     );
     const written = gapBefore(at) + (isQuoted ? quoted(meant) : meant);
     const safe = type.isAmbiguous?.(text) !== true;
-    fixes.push({ title: `use \`${meant}\``, safe, edits: [{ span: replaced, text: written }] });
+    fixes.push({ ...using(meant), safe, edits: [{ span: replaced, text: written }] });
   }
   if (argument.type === "endpoint" && fixes.length === 0 && /[.:]/.test(text)) {
     const addresses = correctAddresses(text, ownValues(statement)[0] as string);
@@ -77,7 +77,7 @@ export function reportWrongValue(
     report("invalid-value", "bytes", {
       at,
       params: { found: text, meant: `${text}Gi` },
-      fixes: [unsafeFix(`use \`${text}Gi\``, { span: at, text: `${text}Gi` })],
+      fixes: [unsafeFix(using(`${text}Gi`), { span: at, text: `${text}Gi` })],
     });
   else if (argument.type === "host-port" && meant !== undefined)
     report("invalid-value", "inside", { at, params: { found: text }, fixes });

@@ -3,7 +3,7 @@
  * vocabulary shows that `querynode` starts a new statement.
  */
 import type { Entry } from "../../../grammar/entry.ts";
-import { safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
+import { adding, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
 import { joinSpans, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { componentNames, productNames } from "../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -179,7 +179,7 @@ function reportSeparator(report: BindReport, { text, span }: ast.Text, end: numb
   const comma = between.indexOf(",");
   const params = { found: text };
   if (comma === -1) {
-    const fixes = [tentative(safeFix("add `;`", { span: spanOf(source, end, end), text: ";" }))];
+    const fixes = [tentative(safeFix(adding(";"), { span: spanOf(source, end, end), text: ";" }))];
     report("missing-separator", "missing", { at: span, params, fixes });
     return;
   }

@@ -3,7 +3,7 @@
 import { type Entry, own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
 import type { Advice } from "../../base/diagnostics/advice.ts";
-import { nearestFix, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
+import { nearestFix, safeFix, tentative, using, writeFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
@@ -14,7 +14,7 @@ import type { Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { nearestWord, translate } from "./dictionary/index.ts";
 import { describeKeysWith } from "./dictionary/milvus-keys.ts";
-import { blockKindOf, innerEntries, type Surroundings } from "./dictionary/question.ts";
+import { blockKindOf, innerEntries, type StatementContext } from "./dictionary/question.ts";
 import { matchForms } from "./forms.ts";
 import { otherNames, otherTargets, webUiHint, webUiName } from "./hints.ts";
 
@@ -47,7 +47,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   const fixes = nearestFix(span, near).map((fix) => (other === undefined ? fix : tentative(fix)));
   if (isProduct && near === undefined && translated === undefined)
     fixes.push(
-      tentative(safeFix(`use \`storage ${text}\``, { span: before(span), text: "storage " })),
+      tentative(safeFix(using(`storage ${text}`), { span: before(span), text: "storage " })),
     );
   const help =
     translated?.help ??
@@ -105,7 +105,7 @@ export function reportBlock(
   report: BindReport,
   owner: string,
   { span, entries: [written] }: ast.Block,
-  surroundings: Surroundings,
+  surroundings: StatementContext,
 ): void {
   const advice = written && translate({ ...surroundings, word: written.name.text, written });
   report("unknown-statement", "block", { at: span, params: { owner }, ...advice });
@@ -208,6 +208,6 @@ function reportReplicas(
   report("unknown-statement", "replicas", {
     at: written.span,
     params: { example: `${owner} x${count}` },
-    fixes: hasCount || !isOnlyCount ? [] : [safeFix(`use \`${owner} x${count}\``, ...edits)],
+    fixes: hasCount || !isOnlyCount ? [] : [safeFix(using(`${owner} x${count}`), ...edits)],
   });
 }

@@ -1,7 +1,7 @@
 /** Selects the metadata store, object store and message queue: as written, or the default of the Milvus version. */
 
 import type { Keyword } from "../../../grammar/vocabulary.ts";
-import { nearestFix, safeFix, unsafeFix } from "../../base/diagnostics/define.ts";
+import { nearestFix, safeFix, unsafeFix, using } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
@@ -311,7 +311,7 @@ function asS3({ cluster }: DeployContext, { words, settings }: Bound, kind: Span
   const block = ` { bucket "a-bucket"; credentials secret "${cluster.name}-minio" }`;
   const isBare = settings.size === 0 && settings.invalid === undefined;
   return {
-    title: "use `external s3`",
+    ...using("external s3"),
     safe: isWhole,
     edits: [{ span: kind, text: "s3" }, ...(isBare ? [{ span: end, text: block }] : [])],
   };

@@ -1,6 +1,12 @@
 /** Builds the source edits that rules suggest as fixes. */
 
-import { unsafeFix } from "../../base/diagnostics/define.ts";
+import {
+  adding,
+  createFix,
+  type FixTitle,
+  unsafeFix,
+  using,
+} from "../../base/diagnostics/define.ts";
 import type { Edit, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { isPlainRelease } from "../catalog/images.ts";
@@ -35,13 +41,13 @@ export function fixAt(words: Span | undefined, make: FixMaker): readonly Fix[] {
 }
 
 export function edit(
-  title: string,
+  title: FixTitle,
   edits: (words: Span) => readonly Edit[],
   safety: Safety = "unsafe",
 ): FixMaker {
   return (words) => {
     const changes = edits(words);
-    return changes.length === 0 ? [] : [{ title, safe: safety === "safe", edits: changes }];
+    return changes.length === 0 ? [] : [createFix(title, safety === "safe", changes)];
   };
 }
 
@@ -57,16 +63,16 @@ export function remove(what: string, safety?: Safety): FixMaker {
 
 /** Replaces the reported span with `text`. */
 export function write(text: string, safety?: Safety): FixMaker {
-  return edit(`use \`${text}\``, (words) => replaced(words, text), safety);
+  return edit(using(text), (words) => replaced(words, text), safety);
 }
 
 /** Replaces the statement's name and keeps its arguments. */
 export function rename(name: string, safety?: Safety): FixMaker {
-  return edit(`use \`${name}\``, (words) => renamed(words, name), safety);
+  return edit(using(name), (words) => renamed(words, name), safety);
 }
 
 /** Replaces the last occurrence of `text` in the reported span. */
-export function writeWithin(title: string, text: string, by: string, safety?: Safety): FixMaker {
+export function writeWithin(title: FixTitle, text: string, by: string, safety?: Safety): FixMaker {
   const edits = (words: Span) => {
     const span = within(words, text);
     return span === undefined ? [] : replaced(span, by);
@@ -76,7 +82,7 @@ export function writeWithin(title: string, text: string, by: string, safety?: Sa
 
 /** Adds statements to a cluster. The reported span must be the cluster's name. */
 export function addStatements(...statements: readonly string[]): FixMaker {
-  return edit(`add \`${statements.join("; ")}\``, (name) => withStatements(name, ...statements));
+  return edit(adding(statements.join("; ")), (name) => withStatements(name, ...statements));
 }
 
 export function append(title: string, text: string): FixMaker {
@@ -176,7 +182,7 @@ export function onVersion(
     ({ name }) => within(written(["components", name, "image"]), milvusVersion) ?? [],
   );
   const edits = [at, ...images].map((span) => ({ span, text: version }));
-  return [unsafeFix(`use \`milvus ${version}\``, ...edits)];
+  return [unsafeFix(using(`milvus ${version}`), ...edits)];
 }
 
 /** Returns the images of Milvus that a new `milvus` would not change: those with a tag of their own, or a digest. */

@@ -24,7 +24,7 @@ export type Environment = Deployment["environment"];
 
 type Messages = CodeDefinition["messages"];
 
-/** Returns the parameter `inUse`, which ends a message. It is left out for YAML that doesn't tell its Milvus version. */
+/** Returns the parameter `inUse`, which ends a message. It is left out for YAML without a Milvus version. */
 export function versionInUse(version: string): { readonly inUse: string } {
   return { inUse: `, but this cluster runs ${version}` };
 }

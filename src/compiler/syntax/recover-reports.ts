@@ -1,7 +1,7 @@
 /** Diagnostics and fixes for wrong punctuation, brackets and keywords. */
 import type { IToken } from "chevrotain";
 import { Semicolon, Sign } from "../../../grammar/tokens.ts";
-import { safeFix, tentative, unsafeFix, writeFix } from "../../base/diagnostics/define.ts";
+import { safeFix, tentative, unsafeFix, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Edit } from "../../base/diagnostics/diagnostic.ts";
 import { isTypoOf } from "../../base/diagnostics/suggest.ts";
 import { type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
@@ -193,7 +193,7 @@ export function reportBrackets(
   const written = edits.map(({ text }) => text.trim()).join(" ");
   // Indented lines, and a pair of the other kind of brackets, show both ends of the block.
   const isTentative = opener.tokenType !== Sign && (edits.length < 2 || closer === undefined);
-  const fix = { title: `use \`${written}\``, safe: isClear, isTentative, edits };
+  const fix = { ...using(written), safe: isClear, isTentative, edits };
   const place = { at, fixes: [fix] };
   if (opener.tokenType === Sign)
     report("unexpected-sign", "lines", { ...place, params: { brackets: `${left} ${right}` } });

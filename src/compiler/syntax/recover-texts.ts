@@ -10,7 +10,7 @@ import {
   Variable,
   Word,
 } from "../../../grammar/tokens.ts";
-import { safeFix, unsafeFix, writeFix } from "../../base/diagnostics/define.ts";
+import { safeFix, unsafeFix, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Reporter } from "./diagnostics.ts";
 import { tokenSpan } from "./lex.ts";
 import {
@@ -92,7 +92,7 @@ function replaced(
   const isWord = variant === "localhost" || variant === "range";
   const text = isWord ? meant : quoted(meant);
   const fix = isGuess(variant, meant) ? unsafeFix : safeFix;
-  const title = variant === "quotes" ? "use double quotes" : `use \`${text}\``;
+  const title = variant === "quotes" ? "use double quotes" : using(text);
   const place = {
     at: span,
     params: { found: quoteTruncated(token.image, 40) },

@@ -10,6 +10,7 @@ import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.t
 import type { Setting, View, Workload } from "../../compiler/read/view.ts";
 import { type ChangedValue, type ComponentChange, labelOfPath } from "./components.ts";
 import { findEditedKey } from "./edited-keys.ts";
+import { fieldLabels } from "./field-labels.ts";
 
 type Pair<T> = readonly [old: T, now: T];
 
@@ -97,7 +98,7 @@ function compareStopTimes(pair: Pair<Workload>): readonly ChangedValue[] {
   const times = mapPair(pair, ({ stopSeconds }) =>
     stopSeconds === undefined ? "unset" : formatDuration(stopSeconds),
   );
-  return describe("stop timeout", times, ["stop timeout"]);
+  return describe(fieldLabels.stopTimeout, times, [fieldLabels.stopTimeout]);
 }
 
 /** The keys of Milvus' configuration file. */
@@ -139,7 +140,7 @@ export function describeSetting(settings: Pair<Setting | undefined>): ChangedVal
 }
 
 /** The labels in `ComponentChange.what` that stand for Milvus' configuration file. */
-export const configurationLabels: readonly string[] = ["configuration", "USER_YAML"];
+export const configurationLabels: readonly string[] = [fieldLabels.configuration, "USER_YAML"];
 
 /** A variable from a file is left out, because that file may be outside of Git. */
 function compareVariables([old, now]: Pair<Workload>): readonly ChangedValue[] {

@@ -5,6 +5,7 @@
  * workloads: Compose services, Kubernetes objects or sections of Helm values. An "installer" is the Helm chart or the
  * Milvus operator, which creates containers from the settings in the files.
  */
+
 import { podSettings } from "../../../grammar/pod-fields.ts";
 import type { Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
@@ -16,6 +17,7 @@ import { isSameResolved } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { optionalParts, withChartPods } from "./chart/pods.ts";
+import { fieldLabels } from "./field-labels.ts";
 import { isSameImage } from "./stores.ts";
 
 export interface ComponentChange {
@@ -180,7 +182,7 @@ const sameImageLabel = "spelling of the image name";
 
 /** Maps YAML keys to their labels in messages. If several keys in a path match, the outermost wins. */
 const labelsByKey: Readonly<Record<string, string>> = {
-  initContainers: "init containers",
+  initContainers: fieldLabels.initContainers,
   affinity: "placement",
   topologySpreadConstraints: "placement",
   nodeSelector: "placement",
@@ -189,19 +191,19 @@ const labelsByKey: Readonly<Record<string, string>> = {
     podSettings.map(({ field, keyword }) => [field, keyword.replaceAll("-", " ")]),
   ),
   securityContext: "privileges",
-  healthcheck: "health check",
-  probes: "health check",
-  startupProbe: "health check",
-  livenessProbe: "health check",
-  readinessProbe: "health check",
+  healthcheck: fieldLabels.healthCheck,
+  probes: fieldLabels.healthCheck,
+  startupProbe: fieldLabels.healthCheck,
+  livenessProbe: fieldLabels.healthCheck,
+  readinessProbe: fieldLabels.healthCheck,
   networkDefinitions: "networks",
   args: "command",
   command: "command",
   ports: "ports",
   image: "image",
-  terminationGracePeriodSeconds: "stop timeout",
-  stop_grace_period: "stop timeout",
-  gracePeriod: "stop timeout",
+  terminationGracePeriodSeconds: fieldLabels.stopTimeout,
+  stop_grace_period: fieldLabels.stopTimeout,
+  gracePeriod: fieldLabels.stopTimeout,
   preStop: "preStop hook",
   postStart: "postStart hook",
   pdb: "disruption budget",
@@ -212,10 +214,10 @@ const labelsByKey: Readonly<Record<string, string>> = {
   heapOpts: "heap",
   PULSAR_MEM: "heap",
   logging: "logging",
-  "checksum/configuration": "configuration",
-  extraConfigFiles: "configuration",
-  config: "configuration",
-  configuration: "configuration",
+  "checksum/configuration": fieldLabels.configuration,
+  extraConfigFiles: fieldLabels.configuration,
+  config: fieldLabels.configuration,
+  configuration: fieldLabels.configuration,
   "app.kubernetes.io/version": "image",
 };
 const mountKeys = ["volumes", "devices", "configs", "secrets"];

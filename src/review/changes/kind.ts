@@ -45,7 +45,7 @@ export interface FoundChange extends HasSubjects {
   readonly objects?: readonly string[] | undefined;
   /** The component whose containers are replaced. Its name is the same in every format. */
   readonly component?: string;
-  /** A sentence that says what will happen, and to what: see sentences.ts. Plans don't print the subjects next to it. */
+  /** A sentence that says what will happen, and to what: see sentences.ts. Plans print only this, not `subjects`. */
   readonly message: string;
   /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
   readonly consequence?: string | undefined;

@@ -1,6 +1,6 @@
 /**
  * Recognizes a resized store, and formats stores for messages. A store holds Milvus' metadata, objects or message
- * queue. Its "members" are its replicas, and its "names" say where the data is inside it, such as a bucket and a prefix.
+ * queue. Its "members" are its replicas, and its "names" say where the data is inside it, such as a bucket.
  */
 
 import { counted } from "../../base/text/lists.ts";

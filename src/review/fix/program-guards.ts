@@ -31,8 +31,11 @@ export function createProgramGuard(host: Host, root: string | undefined): FixGua
       return finding;
     } catch (error) {
       if (!(error instanceof Unfixable)) throw error;
-      const { title, safe, edits } = fix;
-      return { ...finding, fixes: [{ title, safe, edits, obstacle: error.message }, ...others] };
+      const { title, writes, safe, edits } = fix;
+      return {
+        ...finding,
+        fixes: [{ title, writes, safe, edits, obstacle: error.message }, ...others],
+      };
     }
   };
   return ({ diagnostics, resolved }) =>

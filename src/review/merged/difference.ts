@@ -20,7 +20,7 @@ export interface Difference {
   readonly at: Span | undefined;
 }
 
-export interface Comparison extends Resolved, Pick<ReadBack, "isOwn"> {
+export interface StatedAndMerged extends Resolved, Pick<ReadBack, "isOwn"> {
   /** What the statements alone deploy. */
   readonly stated: View;
   readonly merged: View;

@@ -5,7 +5,7 @@ import { clientPublications } from "../../compiler/model/queries.ts";
 import { flowText, type KeyPath } from "../../compiler/model/value-keys.ts";
 import { spanOfNode } from "../../compiler/read/node.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { type Comparison, clientRoleOf, type Difference } from "./difference.ts";
+import { clientRoleOf, type Difference, type StatedAndMerged } from "./difference.ts";
 
 interface Field {
   readonly subject: string;
@@ -51,7 +51,7 @@ function fieldsOf(view: View): readonly Field[] {
   ];
 }
 
-export function exposureDifferences(comparison: Comparison): readonly Difference[] {
+export function exposureDifferences(comparison: StatedAndMerged): readonly Difference[] {
   const { stated, merged } = comparison;
 
   return fieldsOf(merged).flatMap(({ subject, setting, path, usual }) => {
@@ -69,7 +69,7 @@ export function exposureDifferences(comparison: Comparison): readonly Difference
 /** Undefined if the program leaves this to the own values. `expose client off` speaks for both settings. */
 function statementFor(
   setting: Field["setting"],
-  { deployment, origins, merged }: Comparison,
+  { deployment, origins, merged }: StatedAndMerged,
 ): IrPath | undefined {
   const path = readSettings(deployment, merged.target).pathOf(setting);
   if (origins.spanOf(path) !== undefined) return path;

@@ -24,13 +24,19 @@ import type { KeyPath } from "../../compiler/model/value-keys.ts";
 import type { Value } from "../../compiler/read/value.ts";
 import { type Setting, settingOf, type View, type Workload } from "../../compiler/read/view.ts";
 import { mayOverridePassword } from "../../compiler/rules/security/default-root-password.ts";
-import { type Comparison, clientRoleOf, type Difference, quoted, rolesOf } from "./difference.ts";
+import {
+  clientRoleOf,
+  type Difference,
+  quoted,
+  rolesOf,
+  type StatedAndMerged,
+} from "./difference.ts";
 import { isGiven } from "./read-back.ts";
 
 export const authorizationKey = "common.security.authorizationEnabled";
 export const tlsKey = "common.security.tlsMode";
 
-export function settingDifferences(comparison: Comparison): readonly Difference[] {
+export function settingDifferences(comparison: StatedAndMerged): readonly Difference[] {
   return [
     ...switchDifferences(comparison),
     ...rootPasswordDifference(comparison),
@@ -46,7 +52,7 @@ export function roleSetting(view: View, role: Workload | undefined, key: string)
 export function isSettled(
   key: string,
   role: Workload | undefined,
-  { deployment, merged }: Pick<Comparison, "deployment" | "merged">,
+  { deployment, merged }: Pick<StatedAndMerged, "deployment" | "merged">,
 ): boolean {
   const setting = roleSetting(merged, role, key);
   const isOfRole = (path: KeyPath) =>
@@ -113,7 +119,7 @@ function switchesOf(deployment: Deployment): readonly Switch[] {
   ];
 }
 
-function switchDifferences(comparison: Comparison): readonly Difference[] {
+function switchDifferences(comparison: StatedAndMerged): readonly Difference[] {
   const { deployment, stated, merged } = comparison;
   const role = clientRoleOf(merged);
 
@@ -138,7 +144,7 @@ function switchDifferences(comparison: Comparison): readonly Difference[] {
 }
 
 /** A bare `authorization on` would close the management port, and doesn't build with the default root password. */
-function authorizationAsDeployed(state: string, { deployment, merged }: Comparison): string {
+function authorizationAsDeployed(state: string, { deployment, merged }: StatedAndMerged): string {
   if (state === "off") return "authorization off";
 
   const guard = managementSwitchOf(deployment.milvusVersion);
@@ -152,7 +158,7 @@ function authorizationAsDeployed(state: string, { deployment, merged }: Comparis
 }
 
 /** One role is enough: the coordinator creates the user. */
-function rootPasswordDifference(comparison: Comparison): readonly Difference[] {
+function rootPasswordDifference(comparison: StatedAndMerged): readonly Difference[] {
   const { deployment, stated, merged } = comparison;
   const wanted = deployment.rootPassword && settingOf(stated, rootPasswordKey);
   const setting = merged.settings.get(normalizeKey(rootPasswordKey));
@@ -178,7 +184,7 @@ function shown(key: string, value: Pick<Value, "kind" | "text"> | undefined, whi
 }
 
 /** The keys of `config` and of `variables` must arrive. Any other key of the program may be left to the installer. */
-function roleDifferences(role: Workload, comparison: Comparison): readonly Difference[] {
+function roleDifferences(role: Workload, comparison: StatedAndMerged): readonly Difference[] {
   const { stated, merged, isOwn } = comparison;
   const deployment = withoutGivenLogins(comparison.deployment, merged.target);
   const component = deployment.components.find(({ role: name }) => name === role.component);
@@ -231,7 +237,7 @@ function agrees(
 function variableDifferences(
   role: Workload,
   statedRole: Workload | undefined,
-  { deployment, merged }: Comparison,
+  { deployment, merged }: StatedAndMerged,
 ): readonly Difference[] {
   const names = deployment.stated?.components[role.component]?.variables ?? [];
   const isListGiven = givenSettings(deployment, merged.target).some((path) =>

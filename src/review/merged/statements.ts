@@ -9,7 +9,7 @@ import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
 import { givenSettings, omissionsOf, passwordsOf } from "../../compiler/model/own-values.ts";
 import { keyText } from "../../compiler/model/value-keys.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { type Comparison, clientRoleOf, type Difference } from "./difference.ts";
+import { clientRoleOf, type Difference, type StatedAndMerged } from "./difference.ts";
 import { exposureDifferences } from "./exposure.ts";
 import { type ReadBack, readBackWithout } from "./read-back.ts";
 import { authorizationKey, isSettled, settingDifferences, tlsKey } from "./settings.ts";
@@ -60,7 +60,7 @@ function helpFor({ adaptation }: Difference, cause: "omit" | "own" | undefined):
 /** The vital ones come first. */
 function differencesOf({ resolved, view, isOwn }: ReadBack, stated: View): readonly Difference[] {
   if (view === undefined) return [];
-  const comparison: Comparison = { ...resolved, stated, merged: view, isOwn };
+  const comparison: StatedAndMerged = { ...resolved, stated, merged: view, isOwn };
   const all = [
     ...settingDifferences(comparison),
     ...storeDifferences(comparison),

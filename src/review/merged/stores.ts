@@ -4,7 +4,7 @@ import { dependencyOf } from "../../compiler/model/queries.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
 import { compareStores } from "../../compiler/read/compare-stores.ts";
 import { type Store, storeOf } from "../../compiler/read/view.ts";
-import { type Comparison, type Difference, quoted } from "./difference.ts";
+import { type Difference, quoted, type StatedAndMerged } from "./difference.ts";
 import { isGiven } from "./read-back.ts";
 
 const titles = {
@@ -13,7 +13,7 @@ const titles = {
   queue: "the message queue",
 };
 
-export function storeDifferences(comparison: Comparison): readonly Difference[] {
+export function storeDifferences(comparison: StatedAndMerged): readonly Difference[] {
   const { deployment, stated, merged } = comparison;
   if (stated.mode !== merged.mode) {
     const modes = { stated: quoted(stated.mode), deployed: quoted(merged.mode) };

@@ -4,9 +4,9 @@ import { withRegistry } from "../../compiler/model/registry.ts";
 import type { Stated } from "../../compiler/model/schema.ts";
 import type { Value } from "../../compiler/read/value.ts";
 import type { Workload } from "../../compiler/read/view.ts";
-import { type Comparison, type Difference, quoted } from "./difference.ts";
+import { type Difference, quoted, type StatedAndMerged } from "./difference.ts";
 
-export function workloadDifferences(comparison: Comparison): readonly Difference[] {
+export function workloadDifferences(comparison: StatedAndMerged): readonly Difference[] {
   const { deployment, stated, merged } = comparison;
   const components = stated.workloads.flatMap((wanted) => {
     const said = deployment.stated?.components[wanted.component];
@@ -20,7 +20,7 @@ function versionDifference({
   deployment,
   stated,
   merged: { milvus },
-}: Comparison): readonly Difference[] {
+}: StatedAndMerged): readonly Difference[] {
   if (milvus.kind !== "known" || milvus.text === deployment.milvusVersion) return [];
   // An `image` statement has set it, and `image-version-mismatch` reports that.
   if (milvus.text === stated.milvus.text) return [];

@@ -35,13 +35,9 @@ export function shownFix(fix: Fix, diagnostic: Diagnostic, preview: readonly str
   if (isInHelp(fix, diagnostic)) return { preview: [] };
   if (replacesUnderlined(fix, diagnostic) || removesUnderlined(fix, diagnostic))
     return { title, preview: [] };
-  const text = textInTitle(fix);
+  const text = fix.writes;
   const isInPreview = text !== undefined && preview.some((line) => line.includes(text));
   return { title: isInPreview ? "apply this change" : title, preview };
-}
-
-function textInTitle({ title }: Fix): string | undefined {
-  return /^(?:write|use|add) `([^`]+)`$/.exec(title)?.[1];
 }
 
 function isInHelp(fix: Fix, diagnostic: Diagnostic): boolean {
@@ -49,14 +45,14 @@ function isInHelp(fix: Fix, diagnostic: Diagnostic): boolean {
   // If the help offers a choice, the title tells which way `--fix` takes.
   if (optionsFor(fix) !== undefined && /\bor\b/i.test(help)) return false;
   if (removesUnderlined(fix, diagnostic)) return help.startsWith("Remove ");
-  const text = textInTitle(fix);
+  const text = fix.writes;
   return text !== undefined && help.includes(`\`${text}\``);
 }
 
 function replacesUnderlined(fix: Fix, { primary }: Diagnostic): boolean {
   return fix.edits.every(
     ({ span, text }) =>
-      text === textInTitle(fix) &&
+      text === fix.writes &&
       span.source === primary.source &&
       span.start === primary.start &&
       span.end === primary.end,

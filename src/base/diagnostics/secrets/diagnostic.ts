@@ -16,7 +16,11 @@ export function withSafeWords(diagnostic: Diagnostic, sources: readonly SourceFi
     labels: labels.map((label) => ({ ...label, message: hide(label.message) })),
     why: why && hide(why),
     help: help && hide(help),
-    fixes: fixes.map((fix) => ({ ...fix, title: safeTitle(fix, diagnostic, sources) })),
+    fixes: fixes.map((fix) => ({
+      ...fix,
+      title: safeTitle(fix, diagnostic, sources),
+      ...(fix.writes && { writes: safeTitle({ ...fix, title: fix.writes }, diagnostic, sources) }),
+    })),
   };
 }
 

@@ -15,7 +15,7 @@ export interface BlockHead {
   readonly values: readonly HeadValue[];
 }
 
-export interface Surroundings {
+export interface StatementContext {
   /** The blocks around the word, the outermost first. */
   readonly around: readonly BlockHead[];
   /** The targets for which the cluster has a block. */
@@ -26,7 +26,7 @@ export interface Surroundings {
   readonly client: string;
 }
 
-export interface Question extends Surroundings {
+export interface Question extends StatementContext {
   readonly word: string;
   /** Missing if there is only a word, as in `explain`. */
   readonly written?: ast.Entry;
@@ -42,7 +42,7 @@ export function plainWord(word: string): string {
 }
 
 /** The surroundings of a statement that stands directly in a cluster. */
-export function surroundingsIn(cluster: ast.Cluster | undefined): Surroundings {
+export function surroundingsIn(cluster: ast.Cluster | undefined): StatementContext {
   const namedBy = (keyword: string): readonly string[] => {
     const items = cluster?.entries.flatMap((one) => (one.name.text === keyword ? one.items : []));
     return [...new Set(items?.flatMap(({ values }) => values[0]?.text.text ?? []))];

@@ -4,7 +4,7 @@ import type * as ast from "../../syntax/ast.ts";
 import type { Answer } from "../dictionary/advice.ts";
 import { listSettings } from "../dictionary/elsewhere.ts";
 import { answerTo } from "../dictionary/index.ts";
-import { headFrom, plainWord, type Surroundings } from "../dictionary/question.ts";
+import { headFrom, plainWord, type StatementContext } from "../dictionary/question.ts";
 import { asValue, type StatementPath } from "../dictionary/term.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
 import { findBlock } from "../dictionary/topics/topic.ts";
@@ -16,7 +16,7 @@ export const partialAnswerNote = "This suggestion omits part of what you wrote."
 /** Returns valid statements that say what the guess says. Undefined if none of it is understood, apart from counts. */
 export function answerReading(
   reading: Reading,
-  surroundings: Surroundings,
+  surroundings: StatementContext,
   bind: BindPlainly,
 ): Answer | undefined {
   const answers = new Map(
@@ -51,7 +51,7 @@ export function answerReading(
 
 function answerPhrase(
   phrase: Phrase,
-  surroundings: Surroundings,
+  surroundings: StatementContext,
   bind: BindPlainly,
 ): Answer | undefined {
   const { keyword: word, components } = phrase;

@@ -1,3 +1,4 @@
+import { using } from "../../../base/diagnostics/define.ts";
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { keyOfVariable, keysOf } from "../../catalog/configuration.ts";
@@ -54,7 +55,7 @@ export const configInVariable = defineRule({
           at,
           params: { variable, key },
           fixes: [
-            edit(`use \`config { ${setting} }\``, (span) => moveToConfig(span, setting, keyPlaces)),
+            edit(using(`config { ${setting} }`), (span) => moveToConfig(span, setting, keyPlaces)),
           ],
         });
       }

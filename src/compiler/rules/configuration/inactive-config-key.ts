@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { adding } from "../../../base/diagnostics/define.ts";
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { edit, prefixed, write } from "../fixes.ts";
 import { readSettings, valueOfKey } from "../queries.ts";
@@ -79,7 +80,7 @@ export const inactiveConfigKey = defineRule({
           see: off === undefined ? [] : [{ at: off, message: "turned off here" }],
           fixes:
             off === undefined
-              ? [edit(`add \`${by} true\``, (words) => prefixed(words, `${by} true; `))]
+              ? [edit(adding(`${by} true`), (words) => prefixed(words, `${by} true; `))]
               : write(`${by} true`)(off),
         });
     }

@@ -1,4 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import { productOf } from "../../catalog/products.ts";
 import type { External } from "../../model/schema.ts";
 import { fixAt, writeWithin } from "../fixes.ts";
@@ -41,7 +42,7 @@ export const tlsPortMismatch = defineRule({
         at: ["externals", name, "tls"],
         params: { port: wrong, external: name },
         fixes: [
-          writeWithin(`use \`tls ${other}\``, is, other),
+          writeWithin(using(`tls ${other}`), is, other),
           ...fixAt(written(["externals", name]), replacePort),
         ],
       });

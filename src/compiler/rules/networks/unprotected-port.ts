@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { adding } from "../../../base/diagnostics/define.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { clientProtectionOf } from "../../catalog/listeners.ts";
@@ -201,6 +202,6 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
   return {
     ...advising`Add ${toWrite("ports client")} inside the braces of \`${head ? textOfSpan(head) : "join"}\`. milvusc
       will then connect that network to Milvus through a load balancer, which forwards only the client port.`,
-    fixes: [edit("add `ports client`", edits)],
+    fixes: [edit(adding("ports client"), edits)],
   };
 }

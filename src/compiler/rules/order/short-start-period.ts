@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import type { Span } from "../../../base/text/source.ts";
 import type { View } from "../../read/view.ts";
 import { edit, withSetting } from "../fixes.ts";
@@ -38,7 +39,7 @@ export const shortStartPeriod = defineRule({
       report("early", {
         at,
         params,
-        fixes: [edit("use `start 90s`", (words) => withSetting(words, "start 90s"))],
+        fixes: [edit(using("start 90s"), (words) => withSetting(words, "start 90s"))],
       });
     }
   },

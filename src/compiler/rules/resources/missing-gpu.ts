@@ -1,3 +1,4 @@
+import { adding } from "../../../base/diagnostics/define.ts";
 import { autoIndexKey, gpuUsers } from "../../catalog/milvus/gpu.ts";
 import { valuesOf } from "../../catalog/sizing/copies.ts";
 import { indexKindOf } from "../../catalog/sizing/indexes.ts";
@@ -45,7 +46,7 @@ export const missingGpu = defineRule({
       params: { index: use.index, roles: listed(lacking.map(({ name }) => nameOf(name))) },
       fixes: fixAt(
         written([]),
-        edit("add `gpu 1`", (cluster) => withSettings(cluster, settings)),
+        edit(adding("gpu 1"), (cluster) => withSettings(cluster, settings)),
       ),
     });
   },

@@ -1,3 +1,4 @@
+import { adding } from "../../../base/diagnostics/define.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { nameInGroup } from "../../catalog/milvus/groups.ts";
 import { isIdle } from "../../catalog/milvus/roles.ts";
@@ -38,7 +39,7 @@ export const missingMemoryLimit = defineRule({
       const { pods, hasOwnSizes } = unlimitedHelpers(deployment, target);
       if (pods.length === 0) continue;
 
-      const fix = edit("add `pulsar-limits on`", (cluster) =>
+      const fix = edit(adding("pulsar-limits on"), (cluster) =>
         editCluster(cluster, deployment.name, [[[`target ${target}`], ["pulsar-limits", "on"]]]),
       );
       report("helpers", {

@@ -1,3 +1,4 @@
+import { adding } from "../../../base/diagnostics/define.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import type { RoleName } from "../../catalog/lines.ts";
 import { gibibyte } from "../../catalog/processes.ts";
@@ -40,6 +41,6 @@ export function diskFixes(
 
   const words = written(["components", component.name]);
   const placed = placeSetting(deployment, component, words, setting);
-  const title = `add \`${placed.statement} { ${setting} }\``;
+  const title = adding(`${placed.statement} { ${setting} }`);
   return edit(title, (cluster) => withSettings(cluster, [placed]))(place([]));
 }

@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import { environmentName } from "../../catalog/configuration.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { ManagementSwitch } from "../../catalog/lines.ts";
@@ -65,7 +66,7 @@ export const openManagementPort = defineRule({
     const setting = { statement: "authorization on", setting: "management closed" };
     // A key that is set to false would win over the setting.
     const statement = values.has(guard.key) ? `config { ${guard.key} true }` : "management closed";
-    const close = edit(`use \`${statement}\``, (name) =>
+    const close = edit(using(statement), (name) =>
       withSettings(name, [{ ...setting, words: written(["authorization"]) }]),
     );
     const where = values.has(guard.key) ? "" : " in the block of `authorization`";

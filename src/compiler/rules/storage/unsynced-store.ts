@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import { type Durability, printFolderSync } from "../../catalog/stores/durability.ts";
 import { findUnsyncedServer, type UnsyncedServer } from "../../read/cluster/sync.ts";
 import { get } from "../../read/node.ts";
@@ -113,7 +114,7 @@ function adviseOnProgram(
   const words = written(["dependencies", kind]);
   const statement = storeHead(deployment, product, words, place([]));
   const addition = { statement, words, setting: "sync on" };
-  const add = edit("use `sync on`", (cluster) => withSettings(cluster, [addition]));
+  const add = edit(using("sync on"), (cluster) => withSettings(cluster, [addition]));
   const advice = setting
     ? "Replace this setting with `sync on`."
     : `Add \`${statement} { sync on }\`.`;

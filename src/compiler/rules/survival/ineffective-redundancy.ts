@@ -1,3 +1,4 @@
+import { using } from "../../../base/diagnostics/define.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { isKubernetes } from "../../model/queries.ts";
 import { counterexamples, domainsOf, type Loss } from "../../survival/failures.ts";
@@ -73,7 +74,7 @@ export const ineffectiveRedundancy = defineRule({
         loss,
         hasCopiesSetting: hasCopiesSetting(written),
       });
-      const fix = edit(`use \`${printStatements(statements)}\``, (name) =>
+      const fix = edit(using(printStatements(statements)), (name) =>
         editCluster(name, deployment.name, statements),
       );
       report("part", {

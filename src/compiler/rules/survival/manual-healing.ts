@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import { isLikeMinio } from "../../catalog/products.ts";
 import { findHealObstacle, healsOn } from "../../catalog/stores/heal-obstacles.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -51,7 +52,7 @@ export const manualHealing = defineRule({
       words: written(["components", name]),
       setting: "heal on",
     };
-    const turnOn = edit("use `heal on`", (cluster) => withSettings(cluster, [setting]));
+    const turnOn = edit(using("heal on"), (cluster) => withSettings(cluster, [setting]));
     report(isForGoal ? "goal" : "production", {
       severity: isForGoal ? "warning" : "note",
       at: turnedOff ?? ["dependencies", "objects"],

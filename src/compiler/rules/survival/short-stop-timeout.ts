@@ -1,3 +1,4 @@
+import { adding } from "../../../base/diagnostics/define.ts";
 import { handoverRoles, wholeHandoverSeconds } from "../../catalog/milvus/handover.ts";
 import { formatDuration } from "../../model/quantity.ts";
 import { distributed, safeMinio } from "../examples.ts";
@@ -43,7 +44,7 @@ export const shortStopTimeout = defineRule({
     report("unset", {
       at: [],
       params: { components: nameComponents(unset) },
-      fixes: [edit(`add \`${setting}\``, (cluster) => withSettings(cluster, unset))],
+      fixes: [edit(adding(setting), (cluster) => withSettings(cluster, unset))],
     });
   },
   yaml: {

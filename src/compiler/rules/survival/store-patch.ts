@@ -1,5 +1,5 @@
 /** The fix that gives stores another product, other members or a `spread`. */
-import { unsafeFix } from "../../../base/diagnostics/define.ts";
+import { unsafeFix, using } from "../../../base/diagnostics/define.ts";
 import type { Edit, Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../../base/diagnostics/fix.ts";
 import { listed } from "../../../base/text/lists.ts";
@@ -55,8 +55,12 @@ export function fixStores(
     ...statements.toReversed(),
   ]);
 
-  const stores = listed(changes.map(({ product, count }) => `\`${product}(${count})\``));
-  return [unsafeFix(`use ${stores}`, withoutEqualEnds(cluster.span, text))];
+  const [store = "", ...others] = changes.map(({ product, count }) => `${product}(${count})`);
+  const title =
+    others.length === 0
+      ? using(store)
+      : `use ${listed([store, ...others].map((name) => `\`${name}\``))}`;
+  return [unsafeFix(title, withoutEqualEnds(cluster.span, text))];
 }
 
 function renameStore(

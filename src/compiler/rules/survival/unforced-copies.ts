@@ -1,3 +1,4 @@
+import { using } from "../../../base/diagnostics/define.ts";
 import { groupKeys } from "../../catalog/milvus/groups.ts";
 import { loadedCopies } from "../../catalog/sizing/copies.ts";
 import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
@@ -59,10 +60,10 @@ export const unforcedCopies = defineRule({
     if (statements.length === 0) return;
 
     const advise = () => {
-      const title = `use \`${printStatements(statements)}\``;
+      const title = using(printStatements(statements));
       const edits = editCluster(place([]), deployment.name, statements);
       const fixes =
-        edits.length > 0 ? [{ title, safe: false, warning: priceOfForcing, edits }] : [];
+        edits.length > 0 ? [{ ...title, safe: false, warning: priceOfForcing, edits }] : [];
       const { help, advises } = writing(statements);
       return { help, advises, fixes };
     };

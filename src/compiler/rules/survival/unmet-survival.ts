@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { groupKeys } from "../../catalog/milvus/groups.ts";
@@ -230,7 +231,7 @@ function adviseRoles(
   if (edits.length === 0) return advising`${advice} ${warning}`;
   return {
     ...advice,
-    fixes: [{ title: `use \`${printStatements(statements)}\``, safe: false, warning, edits }],
+    fixes: [{ ...using(printStatements(statements)), safe: false, warning, edits }],
   };
 }
 

@@ -1,3 +1,4 @@
+import { adding } from "../../../base/diagnostics/define.ts";
 import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { withSetting } from "../../syntax/edit.ts";
 import { keyPath } from "../configuration/conflicting-config-keys.ts";
@@ -33,7 +34,7 @@ export const implicitDefaultGroup = defineRule({
     report("largest", {
       at: ["components", searchers.get(group)?.name ?? "", "resourceGroup"],
       params: { group },
-      fixes: [edit("add `default`", (words) => withSetting(words, "default"))],
+      fixes: [edit(adding("default"), (words) => withSetting(words, "default"))],
     });
   },
   yaml: { via: "never", reason: "Only milvusc chooses a resource group by its size." },

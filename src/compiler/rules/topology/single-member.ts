@@ -1,5 +1,6 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { using } from "../../../base/diagnostics/define.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
 import { productOf } from "../../catalog/products.ts";
@@ -83,7 +84,7 @@ export const singleMember = defineRule({
       }
       const more = `${product}(${count})`;
       // If the statement has an error, `words` may be the whole statement, which must not be replaced.
-      const replace = edit(`use \`${more}\``, (words) =>
+      const replace = edit(using(more), (words) =>
         textOfSpan(words).startsWith(product) ? replaced(words, more) : [],
       );
       report(kind, {

@@ -1,3 +1,4 @@
+import { using } from "../../../base/diagnostics/define.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { lineOf, lines } from "../../catalog/version.ts";
 import { edit, type FixMaker, removedTogether, renamed } from "../fixes.ts";
@@ -90,7 +91,7 @@ function fixesFor(
   const names = roles.map((role) => `\`${role}\``);
   const remove = edit(`remove ${listed(names)}`, () => removedTogether(words));
   if (successor === undefined) return [remove];
-  const replace = edit(`use \`${successor}\``, (first) => [
+  const replace = edit(using(successor), (first) => [
     ...renamed(first, successor),
     ...removedTogether(others),
   ]);

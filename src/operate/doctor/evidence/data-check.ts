@@ -13,21 +13,21 @@ const starts = {
   passed: /^passed\b/,
 } as const;
 
-export interface Verdict {
+export interface DataCheckVerdict {
   readonly kind: keyof typeof starts;
   readonly entry: LogEntry;
   /** The first line, and the lines that explain it. */
   readonly lines: readonly string[];
 }
 
-export function verdictKindOf(text: string): Verdict["kind"] | undefined {
+export function verdictKindOf(text: string): DataCheckVerdict["kind"] | undefined {
   if (!text.startsWith(dataCheckPrefix)) return undefined;
-  const kinds = Object.keys(starts) as Verdict["kind"][];
+  const kinds = Object.keys(starts) as DataCheckVerdict["kind"][];
   return kinds.find((kind) => starts[kind].test(text.slice(dataCheckPrefix.length)));
 }
 
 /** The messages that no later `passed` has superseded, the latest first. */
-export function verdictsOf({ log = [] }: Member): readonly Verdict[] {
+export function verdictsOf({ log = [] }: Member): readonly DataCheckVerdict[] {
   const own = log.filter(({ text }) => text.startsWith(dataCheckPrefix));
   const all = own
     .flatMap((entry) => {
@@ -47,7 +47,7 @@ export function verdictsOf({ log = [] }: Member): readonly Verdict[] {
 }
 
 /** Those of the run that goes on. Kubernetes gives the time of a start in whole seconds. */
-export function currentVerdictsOf(member: Member): readonly Verdict[] {
+export function currentVerdictsOf(member: Member): readonly DataCheckVerdict[] {
   const { state, startedAt = 0 } = member;
   return state === "running"
     ? verdictsOf(member).filter(({ entry }) => entry.last >= startedAt - 1)
@@ -123,7 +123,7 @@ const explanations: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Returns what a message of the data check means, after a colon. Returns "" for a message that isn't known. */
-export function explainVerdict({ entry }: Verdict): string {
+export function explainVerdict({ entry }: DataCheckVerdict): string {
   const [, explanation] = explanations.find(([pattern]) => pattern.test(entry.text)) ?? [];
   return explanation === undefined ? "" : `: ${explanation}`;
 }

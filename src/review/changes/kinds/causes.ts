@@ -2,14 +2,16 @@
  * Guesses which statements of a program caused a difference in the emitted files, so that a message can point at a
  * line. A statement is identified by its path in the compiled program (the IR).
  */
+
 import type { IrPath } from "../../../compiler/model/origins.ts";
+import { fieldLabels } from "../field-labels.ts";
 
 /**
  * Maps the label of a difference to the IR paths that can cause it. `name` is the component. A path whose last part is
  * empty or ends in `:` is a prefix: see `FoundChange.causes`.
  */
 const pathsByLabel: readonly (readonly [
-  word: RegExp,
+  label: RegExp | string,
   paths: (name: string) => readonly IrPath[],
 ])[] = [
   [
@@ -20,14 +22,14 @@ const pathsByLabel: readonly (readonly [
   [/^cpus?$/, (name) => [["components", name, "requirements", "cpu"]]],
   [/^(?:volumes|size|storage|disk)$/i, (name) => [["components", name, "volumes"]]],
   [/^label\b/, (name) => [name, "all"].map((word) => ["targets", "compose", `label:${word}:`])],
-  [/^init ?containers$/i, (name) => [["startDependencies", name]]],
+  [fieldLabels.initContainers, (name) => [["startDependencies", name]]],
   [/^ports$/, () => [["publications", ""]]],
   [/^networks$/, () => [["networks", ""]]],
   [/^logging$|^max-/, (name) => [["components", name, "logging"]]],
   [/^POD_NAME$|^LOG_FILE_|^log-files$/, () => [["logFiles"]]],
   [/^HEAL_/, (name) => [["components", name, "heals"]]],
-  [/^stop timeout$/, (name) => [["components", name, "stopSeconds"]]],
-  [/^health check$/, (name) => [["components", name, "health"]]],
+  [fieldLabels.stopTimeout, (name) => [["components", name, "stopSeconds"]]],
+  [fieldLabels.healthCheck, (name) => [["components", name, "health"]]],
   [/^(?:mounts|volumes)$/, (name) => [["components", name, "mounts", ""]]],
   [/gpu|^devices$/, (name) => [["components", name, "requirements", "gpu"]]],
   [/^LOCAL_STORAGE_SIZE$/, (name) => [["components", name, "volumes"]]],
@@ -44,6 +46,10 @@ const pathsByLabel: readonly (readonly [
 export function causesOf(component: string, changedLabels: readonly string[]): readonly IrPath[] {
   return changedLabels.flatMap((label): readonly IrPath[] => [
     ["components", component, "variables", label],
-    ...pathsByLabel.flatMap(([pattern, paths]) => (pattern.test(label) ? paths(component) : [])),
+    ...pathsByLabel.flatMap(([pattern, paths]) =>
+      (typeof pattern === "string" ? pattern === label : pattern.test(label))
+        ? paths(component)
+        : [],
+    ),
   ]);
 }

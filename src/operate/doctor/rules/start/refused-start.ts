@@ -1,8 +1,8 @@
 import { type Member, milvusOf } from "../../../cluster/system.ts";
 import {
+  type DataCheckVerdict,
   dataCheckPrefix,
   explainVerdict,
-  type Verdict,
   verdictsOf,
 } from "../../evidence/data-check.ts";
 import { stateOf } from "../../evidence/evidence.ts";
@@ -12,7 +12,7 @@ import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 /** A refusal holds, also over restarts, until the check says something else or Milvus itself logs a line. */
-function refusalOf(member: Member): (Verdict & { readonly member: Member }) | undefined {
+function refusalOf(member: Member): (DataCheckVerdict & { readonly member: Member }) | undefined {
   const [verdict] = verdictsOf(member);
   const { condition, lastLines = [] } = member;
   if (verdict?.kind !== "refused" || condition === "ready") return undefined;
