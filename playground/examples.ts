@@ -13,7 +13,7 @@ export const examples: readonly Example[] = [
     title: "One host, with a web UI",
     text: `// Attu is a web UI: http://localhost:3000
 cluster demo standalone <
-  milvus 2.6.27
+  milvus 2.6.28
   storage woodpecker, minio, etcd
   attu
   expose client 127.0.0.1:19530
@@ -26,7 +26,7 @@ cluster demo standalone <
     title: "Distributed cluster",
     text: `// Try it: change minio(4) to minio(3).
 cluster prod distributed <
-  milvus 2.6.27
+  milvus 2.6.28
   querynode x2 { memory 8Gi }
   storage kafka(3), minio(4), etcd(3)
 >
@@ -37,7 +37,7 @@ cluster prod distributed <
     target: "helm",
     text: `// The result is values.yaml for the official chart.
 cluster search distributed <
-  milvus 2.6.27
+  milvus 2.6.28
   querynode x3 { memory 16Gi }
   storage kafka(3), minio(4), etcd(3)
   target helm {
@@ -53,7 +53,7 @@ cluster search distributed <
     title: "Import Helm values",
     text: `# Paste your own values here, to convert them to a cluster file.
 image:
-  all: { tag: v2.6.27 }
+  all: { tag: v2.6.28 }
 queryNode:
   replicas: 3
   resources:
@@ -68,7 +68,7 @@ minio:
     title: "Sizes from the number of vectors",
     text: `// milvusc calculates the sizes from your data.
 cluster search distributed <
-  milvus 2.6.27
+  milvus 2.6.28
   workload { vectors 50M; dim 768; index hnsw }
   storage kafka(3), minio(4), etcd(3)
 >
@@ -78,7 +78,7 @@ cluster search distributed <
     title: "Development and production",
     text: `// Both clusters inherit the settings of \`base\`.
 cluster base <
-  milvus 2.6.27
+  milvus 2.6.28
   config { quotaAndLimits.limits.maxCollectionNum 1000 }
 >
 
@@ -118,7 +118,7 @@ cluster shared distributed <
     title: "With mistakes",
     text: `// milvusc explains each problem, and can fix most of them.
 cluster demo distributed <
-  milvus v2.6.27
+  milvus v2.6.28
   querynodes x2
   storage kafka(3), minio(3), etcd(2)
   attu

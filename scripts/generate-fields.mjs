@@ -3,9 +3,9 @@
  *
  *     node scripts/generate-fields.mjs compose PATH/docker-compose
  *     node scripts/generate-fields.mjs kubernetes KUBECONFIG
- *     node scripts/generate-fields.mjs operator PATH/milvus.io_milvuses.yaml
  *
  * Use the newest releases that .ci/install-tools names. test/oracles/check/ compares the tables with those.
+ * update-catalog.mjs writes the operator's table.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -125,14 +125,16 @@ const copied = {
   imagePullSecrets: "[]LocalObjectReference",
   metadata: "ObjectMeta",
   resources: "ResourceRequirements",
+  rollingUpdate: "RollingUpdateDeployment",
   status: "{}any",
   tolerations: "[]Toleration",
+  toolResources: "ResourceRequirements",
   topologySpreadConstraints: "[]TopologySpreadConstraint",
   volumeMounts: "[]VolumeMount",
 };
 
-export function operatorTable(file) {
-  const definition = parse(readFileSync(file, "utf8"));
+export function operatorTable(text) {
+  const definition = parse(text);
   const { schema } = definition.spec.versions.find(({ name }) => name === "v1beta1");
   return tableOf({ Milvus: schema.openAPIV3Schema }, undefined, {
     known: (_, key) => copied[key] && [copied[key]],
@@ -141,7 +143,7 @@ export function operatorTable(file) {
 }
 
 export const fileOf = (name) =>
-  new URL(`../src/compiler/catalog/generated/${name}-fields.json`, import.meta.url);
+  fileURLToPath(new URL(`../src/compiler/catalog/generated/${name}-fields.json`, import.meta.url));
 
 const tables = {
   compose: composeTable,
@@ -151,16 +153,13 @@ const tables = {
         maxBuffer: Infinity,
       }),
     ),
-  operator: operatorTable,
 };
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [name, source] = process.argv.slice(2);
   if (Object.hasOwn(tables, name) && source) writeFileSync(fileOf(name), tables[name](source));
   else {
-    process.stderr.write(
-      "usage: node scripts/generate-fields.mjs compose|kubernetes|operator FILE\n",
-    );
+    process.stderr.write("usage: node scripts/generate-fields.mjs compose|kubernetes FILE\n");
     process.exitCode = 2;
   }
 }

@@ -81,9 +81,9 @@ export const needs = [
   },
   {
     name: "other-charts",
-    jobs: /^oracles\/(?:helm|charts\/(?:deployed|ranks))$/,
+    jobs: /^oracles\/(?:helm|charts\/(?:deployed|ranks|steps))$/,
     isForSomeTests: true,
-    check: '[ -d "$MILVUSC_OTHER_CHARTS/5.0.33" ]',
+    check: '[ -d "$MILVUSC_OTHER_CHARTS/5.0.38" ]',
     remedy: `${fetched} MILVUSC_OTHER_CHARTS to a folder with the versions of the chart that it lists.`,
   },
   {

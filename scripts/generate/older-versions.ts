@@ -79,8 +79,8 @@ const milvusDifferences: Readonly<Record<string, readonly (readonly [string, str
   Stopping: [
     [
       `${before(line26, "quickStandaloneStop")}, and 3.0 ${before(line30, "quickStandaloneStop")}`,
-      "In later versions, a standalone instance with loaded collections stops after 10 seconds (2.6.23 is " +
-        "inferred from the date of the fix). In these versions, back to 2.3, milvusc sets " +
+      "In later versions, a standalone instance with loaded collections stops after 10 seconds. " +
+        "In these versions, back to 2.3, milvusc sets " +
         "`queryNode.gracefulStopTimeout` so that it stops after 2 seconds. Milvus may then exit with code 1 and " +
         "leave four small profiles in `pprof`. After the next startup, searches may wait until the old etcd " +
         `session expires (\`common.session.ttl\`). With RocksMQ, ${line25.features.quickRocksmqStop} and later ` +

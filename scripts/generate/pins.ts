@@ -16,7 +16,7 @@ export const otherImages: readonly string[] = [
   ),
 ];
 
-const operator = facts.find(({ name }) => name.startsWith("Milvus operator"));
+const operator = facts.find(({ name }) => name === "Milvus operator, newest fields known");
 export const operatorImage: string = `milvusdb/milvus-operator:v${operator?.value}`;
 
 export const newestChart: string | undefined = lines

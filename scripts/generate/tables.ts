@@ -3,10 +3,9 @@ import { readFileSync } from "node:fs";
 import { keyTypes, units } from "../../src/compiler/catalog/configuration.ts";
 import { lines } from "../../src/compiler/catalog/version.ts";
 import { readKeyTable } from "../key-table.mjs";
-import { retaggedCharts } from "./chart/by-hand.ts";
 import { effectsFile, listDifferences, parseEffectsTable } from "./chart/effects/table.ts";
 import { parseTable, tableFile } from "./chart/table.ts";
-import { buildTrees, withRetaggedCharts } from "./chart/tree.ts";
+import { buildTrees } from "./chart/tree.ts";
 
 export function generate(): Record<string, string> {
   return {
@@ -55,7 +54,7 @@ function shorten(entry: unknown[]): unknown[] {
 }
 
 function chartTable(): string {
-  const charts = withRetaggedCharts(parseTable(readFileSync(tableFile, "utf8")));
+  const charts = parseTable(readFileSync(tableFile, "utf8"));
   const versions = charts.map(({ version, milvus }) => [version, milvus]);
   const trees = Object.entries(buildTrees(charts)).map(
     ([name, tree]) => `  "${name}": ${literal(JSON.stringify(tree))},`,
@@ -74,7 +73,6 @@ ${trees.join("\n")}
 
 function effectTable(): string {
   const { steps, charts } = parseEffectsTable(readFileSync(effectsFile, "utf8"));
-  const retagged = Object.keys(retaggedCharts).map((version) => [version, ""]);
   const differences = listDifferences(charts);
 
   const sectionOf = (key: string): string => key.replace(/^default |\..*/g, "");
@@ -87,7 +85,7 @@ function effectTable(): string {
 export const recordedCharts: readonly string[] = [${differences.map(([version]) => `"${version}"`).join(", ")}];
 
 // biome-ignore format: one line, as it is generated
-export const stepTable = ${literal(JSON.stringify(Object.fromEntries([...retagged, ...steps])))};
+export const stepTable = ${literal(JSON.stringify(Object.fromEntries(steps)))};
 
 /** The effects of the keys, by their first key. */
 // biome-ignore format: one line each, as it is generated

@@ -68,8 +68,8 @@ test.each(["compose", "k8s", "helm", "operator"])(
 test("a chart with unknown effects is not said to cause an outage for certain", async () => {
   const withChart = (chart) =>
     `external s3 "s3.example.com:443" { bucket vectors; credentials secret s3 }; target helm { chart ${chart} }`;
-  const errors = await rebuild("helm", withChart("5.0.22"), withChart("5.0.33"));
+  const errors = await rebuild("helm", withChart("5.0.38"), withChart("5.0.99"));
   expect(/warning\[interrupted-service\].*/.exec(errors)?.[0]).toMatchInlineSnapshot(
-    `"warning[interrupted-service]: this change may cause an outage: the Helm chart will change from version 5.0.22 to 5.0.33, which may restart any pod"`,
+    `"warning[interrupted-service]: this change may cause an outage: the Helm chart will change from version 5.0.38 to 5.0.99, which may restart any pod"`,
   );
 });

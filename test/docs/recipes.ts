@@ -32,7 +32,7 @@ export interface Block {
 }
 
 /** The manual's edits name one patch, while the program of `milvusc init` gets each new one. */
-const withStableVersion = (text) => text.replace(/(?<=^[-+] milvus )2\.6\.27$/gm, stableVersion);
+const withStableVersion = (text) => text.replace(/(?<=^[-+] milvus )2\.6\.28$/gm, stableVersion);
 
 /** The blocks of each section, by its heading. */
 export function recipesIn(page: string): Map<string, Block[]> {

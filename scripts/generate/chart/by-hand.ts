@@ -9,18 +9,18 @@ export const libraryChart = "common";
 /** These helpers of Bitnami take a whole map, but read only the keys that values.yaml gives it. */
 export const selectiveHelpers = /"common\.(?:images|storage|warnings)\./;
 
-/**
- * Charts that the script has not read, with their Milvus. Each differs from the chart before it only in Milvus' tag
- * (zilliztech/milvus-helm charts/milvus). A chart that the table has wins over its entry here.
- */
-export const retaggedCharts: Readonly<Record<string, string>> = {
-  "5.0.20": "2.6.16",
-  "5.0.21": "2.6.17",
-  "5.0.22": "2.6.18",
+/** These helpers are given whole sections, such as `.Values.proxy`, and only read the listed keys of each. */
+export const keysOfHelpers: Readonly<Record<string, readonly string[]>> = {
+  "milvus.deploymentScheduling": [
+    "nodeSelector",
+    "affinity",
+    "tolerations",
+    "topologySpreadConstraints",
+  ],
 };
 
 /**
  * The charts whose keys are rendered one by one, which takes half a minute each. Other charts use the next of
  * these.
  */
-export const chartsWithKeyEffects: readonly string[] = ["4.1.36", "4.2.58", "5.0.19"];
+export const chartsWithKeyEffects: readonly string[] = ["4.1.36", "4.2.58", "5.0.19", "5.0.38"];

@@ -15,7 +15,7 @@ export interface ChartValues {
 export const openMap = "{}";
 
 const header = `# The values that each version of zilliztech/milvus-helm charts/milvus reads, with its subcharts.
-# Written by \`node scripts/read-chart.mjs FOLDER\`. Facts kept by hand are in scripts/generate/chart/by-hand.ts.
+# Written by \`node scripts/update-catalog.mjs\`. Facts kept by hand are in scripts/generate/chart/by-hand.ts.
 # Each chart lists how it differs from the one before it. After "=" stands the default:
 # {} is a map that takes any key, [] a list, and null no default, or a text of several lines.`;
 

@@ -1,5 +1,5 @@
 /** Finds the values that a Go template of a chart mentions. Nothing is rendered, so each branch counts. */
-import { selectiveHelpers } from "./by-hand.ts";
+import { keysOfHelpers, selectiveHelpers } from "./by-hand.ts";
 
 export interface Use {
   readonly path: readonly string[];
@@ -9,7 +9,7 @@ export interface Use {
 
 const comment = /\{\{-?\s*\/\*.*?\*\/\s*-?\}\}/gs;
 const action = /\{\{-?(.*?)-?\}\}/gs;
-const valuePath = /\.Values((?:\.\w+)+)/g;
+const valuePath = /\.Values\b((?:\.\w+)*)/g;
 
 export function findUses(template: string): readonly Use[] {
   const aliases = new Map<string, string>();
@@ -23,11 +23,16 @@ export function findUses(template: string): readonly Use[] {
     else if (variable) aliases.delete(variable);
 
     const keys = isAlias ? "none" : keysUsedBy(code);
-    return [...code.matchAll(valuePath)].map(([, path = ""]) => ({
-      path: path.split(".").slice(1),
-      keys,
-    }));
+    return listPaths(code).map((path) => ({ path, keys }));
   });
+}
+
+function listPaths(code: string): readonly (readonly string[])[] {
+  const paths = [...code.matchAll(valuePath)].map(([, path = ""]) => path.split(".").slice(1));
+
+  const [, keys] = Object.entries(keysOfHelpers).find(([name]) => code.includes(`"${name}"`)) ?? [];
+  if (keys === undefined) return paths.filter((path) => path.length > 0);
+  return paths.flatMap((section) => keys.map((key) => [...section, key]));
 }
 
 /** Returns the helpers of a library that the templates call, also through other helpers. */

@@ -1,7 +1,5 @@
 /** Turns the table of charts into the trees that src/compiler/catalog/charts/index.ts describes and walks. */
-import { compareVersions } from "../../../src/compiler/catalog/version.ts";
-import { retaggedCharts } from "./by-hand.ts";
-import { type ChartValues, openMap, parsePath, withChart } from "./table.ts";
+import { type ChartValues, openMap, parsePath } from "./table.ts";
 
 /** A key that any chart reads. */
 interface Key {
@@ -12,15 +10,6 @@ interface Key {
 
 /** A map that takes only the keys that the table lists. */
 const closedMap = "closed";
-
-export function withRetaggedCharts(charts: readonly ChartValues[]): readonly ChartValues[] {
-  return Object.entries(retaggedCharts).reduce((all, [version, milvus]) => {
-    const previous = all.findLast((chart) => compareVersions(chart.version, version) <= 0);
-    if (previous?.version === version) return all;
-    const values = new Map(previous?.values).set("image.all.tag", `"v${milvus}"`);
-    return withChart(all, { version, milvus, values });
-  }, charts);
-}
 
 /** Returns a tree for each key at the top of the values. */
 export function buildTrees(charts: readonly ChartValues[]): Record<string, unknown> {

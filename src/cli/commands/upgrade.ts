@@ -100,11 +100,11 @@ export const upgrade: Command = {
     rootOption,
   ],
   examples: {
-    "plan the upgrade of a cluster": "milvusc upgrade --to 2.6.27",
+    "plan the upgrade of a cluster": "milvusc upgrade --to 2.6.28",
     "plan an upgrade that doesn't stop Milvus":
-      "milvusc upgrade cluster.mvs --to 2.6.27 --target k8s --rolling",
+      "milvusc upgrade cluster.mvs --to 2.6.28 --target k8s --rolling",
     "write the plan as a checklist":
-      "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
+      "milvusc upgrade cluster.mvs --to 3.0.8 --target helm --format markdown",
   },
   run: async (call) => printUpgrade(await withOneProgram(call)),
 };

@@ -21,14 +21,10 @@ type Table = Readonly<Record<string, Readonly<Record<string, Field>>>>;
  * `required` says where the program demands more or less than its schema, by `Type.field`. The texts are parsed at the
  * first question, because a file needs only one of the schemas.
  */
-function schemaOf(
-  texts: readonly string[],
-  required: Readonly<Record<string, boolean>>,
-  additions: Table = {},
-): Schema {
+function schemaOf(texts: readonly string[], required: Readonly<Record<string, boolean>>): Schema {
   let parsed: Table | undefined;
   const table = (): Table => {
-    parsed ??= withFields(Object.assign({}, ...texts.map((text) => JSON.parse(text))), additions);
+    parsed ??= Object.assign({}, ...texts.map((text) => JSON.parse(text))) as Table;
     return parsed;
   };
   const maps = new Map<string, ReadonlyMap<string, Field>>();
@@ -49,48 +45,12 @@ function schemaOf(
   };
 }
 
-function withFields(table: Table, additions: Table): Table {
-  const extended = Object.entries(additions).map(([type, fields]) => [
-    type,
-    { ...table[type], ...fields },
-  ]);
-  return { ...table, ...Object.fromEntries(extended) };
-}
-
 /** The whole file has the type `File`. */
 export const composeSchema: Schema = schemaOf([composeTable], {
   "ServiceConfigOrSecret.source": true,
   "ServicePorts.target": true,
   "ServiceVolumes.target": true,
 });
-
-const ofAllRoles = {
-  rollingUpdate: { types: ["RollingUpdateDeployment"] },
-  toolResources: { types: ["ResourceRequirements"] },
-};
-const ofRole = { ...ofAllRoles, hpa: { types: ["MilvusHpa"] } };
-const ofServingRole = {
-  ...ofRole,
-  additionalPort: { types: ["integer"] },
-  serviceIPFamilyPolicy: { types: ["=SingleStack", "=PreferDualStack", "=RequireDualStack"] },
-};
-
-/** The operator's fields that are newer than the generated table (its components_types.go @9b5a433). */
-const newerOperatorFields: Table = {
-  MilvusSpecComponents: ofAllRoles,
-  MilvusSpecComponentsCdc: ofRole,
-  MilvusSpecComponentsDataNode: ofRole,
-  MilvusSpecComponentsIndexNode: ofRole,
-  MilvusSpecComponentsStreamingNode: ofRole,
-  MilvusSpecComponentsProxy: ofServingRole,
-  MilvusSpecComponentsStandalone: ofServingRole,
-  MilvusHpa: {
-    behavior: { types: ["{}any"] },
-    maxReplicas: { types: ["integer"], isRequired: true },
-    metrics: { types: ["[]{}any"] },
-    minReplicas: { types: ["integer"] },
-  },
-};
 
 const requiredByKubernetes = {
   "HTTPHeader.value": false,
@@ -123,7 +83,6 @@ const requiredByKubernetes = {
 export const kubernetesSchema: Schema = schemaOf(
   [operatorTable, kubernetesTable],
   requiredByKubernetes,
-  newerOperatorFields,
 );
 
 /** The kinds that the tables describe, each with the version that they describe. */

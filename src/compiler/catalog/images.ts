@@ -2,7 +2,7 @@
 
 import { dockerHub, splitRegistry } from "../model/registry.ts";
 import table from "./images.json" with { type: "json" };
-import { findLine } from "./version.ts";
+import { findLine, isAtLeast } from "./version.ts";
 
 type Pins = Readonly<Record<string, { readonly image: string; readonly source: string }>>;
 
@@ -26,6 +26,15 @@ export function imageOf(name: ImageName, line: string): string {
   const pin = pins?.[findLine(line)?.name ?? line] ?? pins?.all;
   if (pin === undefined) throw new RangeError(`no image of ${name} for Milvus ${line}`);
   return pin.image;
+}
+
+/** Like `imageOf`, but an entry for a patch, such as `3.0.7`, wins for that version and all later ones. */
+export function imageForPatch(name: ImageName, version: string): string {
+  const [, pin] =
+    Object.entries(images[name] ?? {}).findLast(
+      ([first]) => /^\d+\.\d+\.\d+$/.test(first) && isAtLeast(version, first),
+    ) ?? [];
+  return pin?.image ?? imageOf(name, version);
 }
 
 /** Returns where the default image of a product comes from, its newest release, and what its tags have before that. */

@@ -23,6 +23,7 @@ export type Feature =
   | "embeddedEtcdFile"
   | "etcdLogin"
   | "etcdLocks"
+  | "fewerAwsLogins"
   | "functions"
   | "gpu"
   | "gpuAutoIndex"
@@ -169,6 +170,9 @@ export const advisories = {
   "GHSA-cp38-9g49-9wvw": "users can read statistics and replicas of other collections",
   "GHSA-39xr-fgh7-mh3c": "every user can manage client telemetry",
   "GHSA-6hp9-pxpj-9f64": "users can see import jobs of other databases",
+  // No advisory was published, so this is the pull request with the fix. The proxy checked grants against the
+  // connection's database, but ran the request on the one that it names (internal/proxy/privilege_interceptor.go).
+  "milvus#50690": "a user's grants in one database also work in every other database",
 } as const;
 
 export type AdvisoryId = keyof typeof advisories;

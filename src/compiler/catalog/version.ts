@@ -166,13 +166,19 @@ export function unconfirmedFixesOf(version: string): readonly Vulnerability[] {
     .map(([id]) => ({ id, summary: advisories[id as AdvisoryId] }));
 }
 
+/** Without authentication there are no grants, so this is no reason to leave a minor version that has no fix. */
+const inGrants: AdvisoryId = "milvus#50690";
+
 /** A pre-release may lack the fixes that its release brings. */
-export function vulnerabilitiesOf(version: string, isPrerelease = false): readonly Vulnerability[] {
+export function vulnerabilitiesOf(
+  version: string,
+  { isPrerelease = false, hasAuthorization = false } = {},
+): readonly Vulnerability[] {
   const { fixes, affectedFrom = {} } = lineOf(version);
   return Object.entries(fixes).flatMap(([id, fixedIn]) => {
     if (!isAtLeast(version, affectedFrom[id as AdvisoryId] ?? version)) return [];
     const vulnerability = { id, summary: advisories[id as AdvisoryId] };
-    if (fixedIn === "none") return [vulnerability];
+    if (fixedIn === "none") return id === inGrants && !hasAuthorization ? [] : [vulnerability];
     const isFixed = isAtLeast(version, fixedIn) && !(isPrerelease && version === fixedIn);
     return isFixed ? [] : [{ ...vulnerability, fixedIn }];
   });

@@ -3,13 +3,7 @@ import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
 import { listFittingCharts } from "../catalog/charts/assumed.ts";
 import { chartNamed } from "../catalog/charts/index.ts";
-import {
-  findWithdrawal,
-  firstChartWithQuay,
-  siloImage,
-  type Withdrawal,
-} from "../catalog/stores/withdrawn-images.ts";
-import { compareVersions } from "../catalog/version.ts";
+import { findWithdrawal, siloImage, type Withdrawal } from "../catalog/stores/withdrawn-images.ts";
 import { plainWorkload } from "./cluster/cluster.ts";
 import { knownAt, ofKind, titleOf } from "./kubernetes/objects.ts";
 import type { Section } from "./kubernetes/section.ts";
@@ -169,10 +163,7 @@ function findRegistry(
   { product, values }: Workload,
   image: Section,
 ): string | undefined {
-  if (product === "minio") {
-    const hasMoved = view.chart && compareVersions(view.chart.text, firstChartWithQuay) >= 0;
-    return hasMoved && !image.take("repository") ? "quay.io" : undefined;
-  }
+  if (product === "minio") return undefined;
 
   const registry =
     view.values?.value("global", "imageRegistry") ??

@@ -89,7 +89,7 @@ describe("looking keys up", () => {
     ["2.5.4", "scalarAutoIndex.params.build", "int", "INVERTED"],
     ["2.5.5", "scalarAutoIndex.params.build", "int", "HYBRID"],
     ["2.6.15", "scalarAutoIndex.params.build", "float", "INVERTED"],
-    ["2.6.16", "scalarAutoIndex.params.build", "float", "HYBRID"],
+    ["2.6.17", "scalarAutoIndex.params.build", "float", "HYBRID"],
   ])("has the JSON default of %s for %s", (version, key, field, index) => {
     expect(JSON.parse(findKey(version, key).key.default)[field]).toBe(index);
   });

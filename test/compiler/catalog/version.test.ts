@@ -60,6 +60,7 @@ it.each<[Feature, string, string]>([
 const streaming = (fixed: string) => ({ "GHSA-hr46-v5qw-wr2q": fixed });
 const access = (fixed: string) => ({ "GHSA-gg6q-4562-83ww": fixed, "GHSA-jh4h-22hq-x74p": fixed });
 const management = (fixed: string) => ({ "GHSA-v48h-wg8v-4qxq": fixed });
+const grants = { "milvus#50690": "2.6.26" };
 const visibility = { "GHSA-9xrh-vcf6-jc93": "3.0.3", "GHSA-cp38-9g49-9wvw": "3.0.3" };
 const latest = { "GHSA-39xr-fgh7-mh3c": "3.0.4", "GHSA-6hp9-pxpj-9f64": "3.0.4" };
 
@@ -70,9 +71,10 @@ it.each([
   ["2.5.20", { "CVE-2025-64513": "2.5.21", "CVE-2026-26190": "2.5.27" }],
   ["2.5.26", { "CVE-2026-26190": "2.5.27" }],
   ["2.5.27", {}],
-  ["2.6.9", { "CVE-2026-26190": "2.6.10", ...streaming("2.6.23"), ...access("2.6.25") }],
-  ["2.6.22", { ...streaming("2.6.23"), ...access("2.6.25"), ...management("2.6.25") }],
-  ["2.6.25", {}],
+  ["2.6.9", { "CVE-2026-26190": "2.6.10", ...streaming("2.6.23"), ...access("2.6.25"), ...grants }],
+  ["2.6.22", { ...streaming("2.6.23"), ...access("2.6.25"), ...management("2.6.25"), ...grants }],
+  ["2.6.25", grants],
+  ["2.6.26", {}],
   ["3.0.1", { ...access("3.0.3"), ...management("3.0.3"), ...visibility, ...latest }],
   ["3.0.3", latest],
   ["3.0.4", {}],

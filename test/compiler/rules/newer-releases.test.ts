@@ -46,9 +46,9 @@ const userYaml = 'extraConfigFiles: { user.yaml: "proxy: { maxNameBytes: 9 }" }'
 const chartKey = "queryNode: { replicaz: 2 }";
 
 test.each([
-  ["invalid-config", program("2.6.22", key), program("2.6.23", key)],
-  ["invalid-config", program("3.0.0", key), program("3.0.6", key)],
-  ["invalid-config", values("2.6.22", userYaml), values("2.6.27", userYaml)],
+  ["invalid-config", program("2.6.28", key), program("2.6.99", key)],
+  ["invalid-config", program("3.0.8", key), program("3.0.99", key)],
+  ["invalid-config", values("2.6.22", userYaml), values("2.6.99", userYaml)],
   [
     "invalid-config-value",
     program("2.6.27", "config { log.level debugs }"),
@@ -57,12 +57,12 @@ test.each([
   [
     "unknown-variable",
     program("2.6.22", 'standalone { variables { PROXY_NEW_KEY "1" } }'),
-    program("2.6.27", 'standalone { variables { PROXY_NEW_KEY "1" } }'),
+    program("2.6.99", 'standalone { variables { PROXY_NEW_KEY "1" } }'),
   ],
   [
     "unknown-variable",
     compose("2.6.22", "PROXY_NEW_KEY: 1"),
-    compose("2.6.27", "PROXY_NEW_KEY: 1"),
+    compose("2.6.99", "PROXY_NEW_KEY: 1"),
   ],
   ["unknown-chart-key", values("2.6.27", chartKey), values("2.6.27", chartKey, "5.0.40")],
   ["unknown-field", resource("2.6.27"), resource("2.6.99")],

@@ -86,7 +86,7 @@ withOracle("check-kubernetes", findServers, (servers) => {
     expectAgreement(task, await casesOf("manifests.yaml", 2), judges),
   );
   test.runIf(existsSync(definition))("the table has the fields of the operator", () =>
-    expectTable("operator", operatorTable(definition)),
+    expectTable("operator", operatorTable(readFileSync(definition, "utf8"))),
   );
   test.runIf(existsSync(definition))("the operator's resource", patience, async ({ task }) => {
     await expectAgreement(task, await casesOf("milvus.yaml", 1), judges);

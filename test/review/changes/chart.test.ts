@@ -84,7 +84,7 @@ test.each([
 });
 
 test("an unknown chart or key is reported once", async () => {
-  const step = await changesBetween(values("", "5.0.22"), values("novelty: 1", "5.0.99"));
+  const step = await changesBetween(values("", "5.0.38"), values("novelty: 1", "5.0.99"));
   expect(step).toMatchObject([{ code: "changed-chart", rank: "outage" }]);
 
   const keys = await changesBetween(values("", "5.0.99"), values("one: 1, two: 2", "5.0.99"));

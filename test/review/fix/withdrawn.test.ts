@@ -88,7 +88,7 @@ test.each([copied, "minio/minio:RELEASE.2023-03-20T20-16-18Z"])(
     const written = `image: { repository: ${image.replace(":", ", tag: ")} }`;
     const text = resource(`dependencies: { storage: { inCluster: { values: { ${written} } } } }`);
     expect(
-      linesWith("1.3.11", (await fix({ "milvus.yaml": text }, "--unsafe-fixes")).errors),
+      linesWith("1.3.10", (await fix({ "milvus.yaml": text }, "--unsafe-fixes")).errors),
     ).toMatchSnapshot();
   },
 );

@@ -176,7 +176,7 @@ describe("settings that the chart does not support", () => {
       'cluster a standalone < storage etcd { image "quay.io/coreos/etcd:v3.5.18" }, minio >',
       "error",
     ],
-    ["cluster a standalone < milvus 3.0.6; target helm { chart 5.0.33 } >", "note"],
+    ["cluster a standalone < milvus 3.0.6; target helm { chart 5.0.99 } >", "note"],
   ])("%s", (text, severity) => {
     const limits = limitsOf(text).filter((one) => one.startsWith(`${severity}: `));
     expect(limits).not.toEqual([]);

@@ -35,7 +35,7 @@ export function renderChart(folder: string, values: unknown): Render {
   const cached = join(cacheFolder, hash.digest("hex"));
   if (existsSync(cached)) return JSON.parse(gunzipSync(readFileSync(cached)).toString());
 
-  const helm = String(process.env.MILVUSC_HELM);
+  const helm = process.env.MILVUSC_HELM ?? "helm";
   const result = spawnSync(helm, ["template", "shop", folder, "--values=-", ...flags], {
     input,
     encoding: "utf8",

@@ -63,6 +63,13 @@ export function findReadings(
         continue;
       }
 
+      // A loop over a written list, such as `list "affinity" "tolerations"`, may use each item as a key.
+      if (node.kind === "range" && term.kind === "call" && term.name === "list") {
+        for (const item of term.terms)
+          walk(node.body, new Map(scope).set(".", item).set(node.item ?? ".", item), guard);
+        continue;
+      }
+
       read(term, guard, node.kind === "range");
       if (node.kind === "output") {
         for (const output of outputsOf(term))
@@ -82,6 +89,14 @@ export function findReadings(
     const helper = included(term);
     for (const inner of helper?.readings ?? [])
       found.readings.push({ ...inner, guard: both(guard, inner.guard) });
+
+    // In `default A B`, A only matters if B is empty.
+    const [fallback, preferred] = term.terms;
+    if (term.name === "default" && fallback && preferred) {
+      read(fallback, both(guard, guardOf(preferred, false)));
+      read(preferred, guard);
+      return;
+    }
 
     // An operand of `and` only matters if the others are true, and one of `or` if they are false.
     const isLogical = term.name === "and" || term.name === "or";

@@ -42,13 +42,16 @@ export class Samples {
     return assignments;
   }
 
+  /** Shape 0 is the likeliest. 1 and 3 have texts in lists, 1 has maps for empty values, and 2 has lists for them. */
   #makeUp(path: Path, standard: unknown, shape: number): unknown {
-    const item = shape === 0 ? { name: "probe" } : "probe";
+    const named = { name: "probe" };
+    const item = shape % 2 === 0 ? named : "probe";
     if (typeof standard === "boolean") return !standard;
     if (typeof standard === "number") return standard + 1;
     if (Array.isArray(standard)) return [...standard, standard[0] ?? item];
-    if (isMap(standard)) return { ...standard, probe: shape === 0 ? "probe" : { name: "probe" } };
+    if (isMap(standard)) return { ...standard, probe: shape === 1 ? named : "probe" };
     if (this.#lists.has(path.join())) return [item];
-    return standard || shape === 0 ? `${standard ?? ""}7` : { name: "probe" };
+    if (standard) return `${standard}7`;
+    return { 1: named, 2: [named] }[shape] ?? `${standard ?? ""}7`;
   }
 }

@@ -1,5 +1,6 @@
 /** Renders the workloads of two versions of the chart with the same values, and records which ones differ. */
 import { isDeepStrictEqual } from "node:util";
+import { parseAllDocuments, stringify } from "yaml";
 import { printRequirement } from "../../../../src/compiler/catalog/charts/effects.ts";
 import { isMap, type ValueMap } from "../folder.ts";
 import { renderJobs, valueAt } from "./batch.ts";
@@ -18,6 +19,20 @@ export interface CopiedChart {
 interface Side {
   readonly folder: string;
   readonly defaults: ValueMap;
+}
+
+/** One template, rendered in both charts with values that meet a condition. */
+interface Trial {
+  readonly file: string;
+  readonly pod: string;
+  readonly condition: Guard[number];
+  /** The condition, as the table prints it. */
+  readonly requirements: Condition;
+}
+
+interface Result {
+  readonly targets: readonly string[];
+  readonly isYaml: boolean;
 }
 
 type Finding = readonly [target: string, condition: Condition];
@@ -60,24 +75,66 @@ function compareUnits(old: Side, now: Side, section: readonly string[]): readonl
     const earlier = oldFiles.get(file);
     if (earlier === undefined || findWorkloadGuard(template).length === 0) return [];
 
-    return listConditions(earlier, template).flatMap((condition) => {
-      const assignments = samples.satisfy(condition, 0);
+    return listConditions(earlier, template).map((condition) => {
       const requirements = withoutSwitches(condition, template)
         .filter(({ path }) => !isLongDefault(valueAt(now.defaults, path)))
         .map((one) => printRequirement({ ...one, path: [...section, ...one.path] }));
-      return assignments ? { file, assignments, requirements } : [];
+      return { file, condition, requirements, pod: podOf(section, file) };
     });
   });
-  const oldOutputs = renderJobs(old.folder, old.defaults, trials);
-  const outputs = renderJobs(now.folder, now.defaults, trials);
 
-  return trials.flatMap(({ file, requirements }, index) => {
-    const [from = "", to = ""] = [oldOutputs[index], outputs[index]];
-    if (!workloadKind.test(from) || !workloadKind.test(to)) return [];
-    return compareOutputs(from, to, podOf(section, file))
-      .filter((target) => /^(?:pod|fixed):/.test(target))
-      .map((target): Finding => [target, requirements]);
+  // A made-up value of the wrong shape can differ where a real one doesn't, so each difference gets further tries.
+  const results = compareRenders(old, now, trials, samples, 0);
+  for (const shape of [3, 2]) {
+    const differing = trials.filter((trial) => results.get(trial)?.targets.length);
+    for (const [trial, result] of compareRenders(old, now, differing, samples, shape))
+      if (result.isYaml && result.targets.length === 0) results.delete(trial);
+  }
+  return [...results].flatMap(([{ requirements }, { targets }]) =>
+    targets.map((target): Finding => [target, requirements]),
+  );
+}
+
+/** Leaves out the trials for which one of the charts renders no workload. */
+function compareRenders(
+  old: Side,
+  now: Side,
+  trials: readonly Trial[],
+  samples: Samples,
+  shape: number,
+): Map<Trial, Result> {
+  const jobs = trials.flatMap((trial) => {
+    const assignments = samples.satisfy(trial.condition, shape);
+    return assignments ? { trial, file: trial.file, assignments } : [];
   });
+  const oldOutputs = renderJobs(old.folder, old.defaults, jobs);
+  const outputs = renderJobs(now.folder, now.defaults, jobs);
+
+  const results = new Map<Trial, Result>();
+  for (const [index, { trial }] of jobs.entries()) {
+    const [from = "", to = ""] = [oldOutputs[index], outputs[index]];
+    if (!workloadKind.test(from) || !workloadKind.test(to)) continue;
+
+    const [before, after] = from === to ? [from, to] : [normalize(from), normalize(to)];
+    const targets = compareOutputs(before ?? from, after ?? to, trial.pod);
+    results.set(trial, {
+      targets: targets.filter((target) => /^(?:pod|fixed):/.test(target)),
+      isYaml: before !== undefined && after !== undefined,
+    });
+  }
+  return results;
+}
+
+/**
+ * Returns the YAML with sorted keys and uniform quotes, because a rewritten template may only change the layout.
+ * Undefined if a made-up value has broken it.
+ */
+function normalize(output: string): string | undefined {
+  const documents = parseAllDocuments(output, { version: "1.1", uniqueKeys: false });
+  if (documents.some(({ errors }) => errors.length > 0)) return undefined;
+  return documents
+    .map((document) => stringify(document.toJS(), { sortMapEntries: true }))
+    .join("---\n");
 }
 
 /** Returns the conditions of the workload itself, and those of each output that only one of the templates has. */

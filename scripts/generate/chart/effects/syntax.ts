@@ -17,6 +17,8 @@ export type TemplateNode =
 export interface Block {
   readonly kind: "if" | "with" | "range" | "define";
   readonly expression: Expression;
+  /** The variable that a loop gives each item. */
+  readonly item?: string | undefined;
   readonly body: readonly TemplateNode[];
   readonly otherwise: readonly TemplateNode[];
 }
@@ -53,10 +55,11 @@ export function parseTemplate(template: string): readonly TemplateNode[] {
       return { kind: "output", expression: parsePipeline([...words]) };
 
     const expression = parsePipeline(words.slice(Math.max(words.indexOf(":="), 0) + 1));
+    const item = words[words.indexOf(":=") - 1];
     const [body, [closing, ...rest]] = parseNodes();
-    if (closing !== "else") return { kind: first, expression, body, otherwise: [] };
+    if (closing !== "else") return { kind: first, expression, item, body, otherwise: [] };
     const otherwise = rest.length > 0 ? [parseAction(rest)] : parseNodes()[0];
-    return { kind: first, expression, body, otherwise };
+    return { kind: first, expression, item, body, otherwise };
   }
 
   return parseNodes()[0];

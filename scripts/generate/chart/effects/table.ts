@@ -13,7 +13,7 @@ export interface EffectsTable {
 }
 
 const header = `# What Helm renders differently if a key or the version of zilliztech/milvus-helm charts/milvus changes.
-# Written by \`node scripts/read-chart.mjs\`. effects.ts explains the words.
+# Written by \`node scripts/update-catalog.mjs\`. effects.ts explains the words.
 # A step leads from the chart before it. Each chart lists the keys whose effects differ from the chart above it.
 # A key without a row has the effects of its section. "default" is the hash of a default list or long text.`;
 

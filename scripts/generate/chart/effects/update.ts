@@ -1,5 +1,5 @@
 /** Adds what the renders of some charts show to the table of effects. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chartsWithKeyEffects } from "../by-hand.ts";
@@ -8,20 +8,19 @@ import type { ChartValues } from "../table.ts";
 import { copyUnits } from "./copy.ts";
 import { recordEffects } from "./record.ts";
 import { type CopiedChart, recordStep } from "./steps.ts";
-import { effectsFile, parseEffectsTable, printEffectsTable } from "./table.ts";
+import type { EffectsTable } from "./table.ts";
 
 /**
  * `charts` are all that the catalog knows, the oldest first, and `folders` has some of them by version. A step is
- * recorded if both of its charts have a folder. Returns a line for each step.
+ * recorded if both of its charts have a folder.
  */
 export function updateEffects(
+  table: EffectsTable,
   charts: readonly ChartValues[],
   folders: ReadonlyMap<string, string>,
-): readonly string[] {
-  const table = parseEffectsTable(readFileSync(effectsFile, "utf8"));
+): EffectsTable {
   const [steps, byChart] = [new Map(table.steps), new Map(table.charts)];
   const scratch = mkdtempSync(join(tmpdir(), "milvusc-chart-"));
-  const lines: string[] = [];
 
   try {
     let previous: CopiedChart | undefined;
@@ -29,11 +28,8 @@ export function updateEffects(
       const { version } = chart;
       const folder = folders.get(version);
       const copy = folder === undefined ? undefined : copyChart(folder, scratch);
-      if (copy && previous) {
-        steps.set(version, recordStep(previous, copy));
-        lines.push(`step to ${version}: ${steps.get(version) || "no pod changes"}`);
-      }
-      if (copy && chartsWithKeyEffects.includes(version))
+      if (copy && previous) steps.set(version, recordStep(previous, copy));
+      if (copy && chartsWithKeyEffects.includes(version) && !byChart.has(version))
         byChart.set(version, recordEffects(chart, copy.defaults, copy.units));
       previous = copy;
     }
@@ -43,8 +39,7 @@ export function updateEffects(
 
   for (const version of byChart.keys())
     if (!chartsWithKeyEffects.includes(version)) byChart.delete(version);
-  writeFileSync(effectsFile, printEffectsTable({ steps, charts: byChart }));
-  return lines;
+  return { steps, charts: byChart };
 }
 
 function copyChart(folder: string, scratch: string): CopiedChart {

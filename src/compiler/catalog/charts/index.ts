@@ -45,9 +45,6 @@ export function chartFor(milvusVersion: string): string {
   );
 }
 
-/** The stand-in for each default that the table lacks, so that a new chart between the two changes no output. */
-const substitutes: ReadonlyMap<string, string> = new Map([["5.0.33", "5.0.22"]]);
-
 export interface Chart {
   readonly version: string;
   /** The chart version used to check values: `version` if it is known, or else the closest older known version. */
@@ -69,9 +66,8 @@ export function listKnownCharts(): readonly string[] {
 
 export function chartNamed(version: string): Chart {
   const known = listKnownCharts();
-  const limit = known.includes(version) ? version : (substitutes.get(version) ?? version);
   const keysOf =
-    known.findLast((chart) => compareVersions(chart, limit) <= 0) ?? (known[0] as string);
+    known.findLast((chart) => compareVersions(chart, version) <= 0) ?? (known[0] as string);
   const find = (path: readonly string[]): Node | undefined =>
     walk(valuesWith(path[0] ?? ""), path, keysOf);
   return {
@@ -115,11 +111,12 @@ export function lastKnownChartBefore(version: string): string | undefined {
     : undefined;
 }
 
-/** Returns the help for a chart that the table lacks. An update can't help with one that milvusc itself chooses. */
+/** Returns the help for a chart that the table lacks. An update can't help with one that is older than the newest. */
 export function describeUnknownChart(version: string): string {
-  const isNewer = [...substitutes.keys()].every((chart) => compareVersions(version, chart) > 0);
+  const { keysOf } = chartNamed(version);
+  const isNewer = keysOf === listKnownCharts().at(-1);
   return [
-    `Changes to the chart after ${chartNamed(version).keysOf} weren't checked, so it may ignore some values.`,
+    `Changes to the chart after ${keysOf} weren't checked, so it may ignore some values.`,
     "To check what the chart creates, pipe `helm template` into `milvusc check -`.",
     ...(isNewer ? ["Update milvusc once a release supports this chart version."] : []),
   ].join(" ");

@@ -1,12 +1,12 @@
 /**
  * Newer operators install a new object store with Silo's chart, and keep the chart of an existing one. That chart runs
  * `silo server`, which MinIO's image lacks. Silo's image runs in both charts. Sources: pgsty/silo helm/silo/templates,
- * zilliztech/milvus-operator pkg/helm/helm.go, and the README of openeverest/provider-milvus for the version.
+ * zilliztech/milvus-operator pkg/helm/helm.go and Makefile @1.3.10.
  */
 import type { Chart } from "./index.ts";
 import { objectKeys } from "./traps.ts";
 
-export const firstSiloOperator = "1.3.11";
+export const firstSiloOperator = "1.3.10";
 
 /** Each key that Silo's chart reads from the Secret with the login, and its name in MinIO's chart. */
 export const siloKeys = [

@@ -8,7 +8,7 @@ import type {
   SelectedDependency,
   Sizes,
 } from "../catalog.ts";
-import { imageOf } from "../images.ts";
+import { imageForPatch } from "../images.ts";
 import {
   atMost,
   confined,
@@ -82,7 +82,7 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   const component = plannedProcess({
     name,
     count,
-    image: sizes.image ?? imageOf(name, context.line.name),
+    image: sizes.image ?? imageForPatch(name, context.milvusVersion),
     confinement: {
       ...confined(seededFolder("/woodpecker/configs"), emptyFolder("/woodpecker/logs")),
       // The group root has the same permissions as the image's user (build/docker/ubuntu22.04/Dockerfile).

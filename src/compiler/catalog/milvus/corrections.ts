@@ -5,9 +5,9 @@
 
 import type { Variable } from "../../model/schema.ts";
 import type { ClusterContext } from "../catalog.ts";
-import { environmentName, normalizeKey } from "../configuration.ts";
+import { environmentName, findKey, normalizeKey } from "../configuration.ts";
 import { isTrue, keyValues } from "../keys/values.ts";
-import { cloudAt } from "../stores/clouds.ts";
+import { cloudAt, cloudOf, isAmazonHost } from "../stores/clouds.ts";
 import { unlessConfigured } from "../variables.ts";
 import { hasFeature, isAtLeast } from "../version.ts";
 import { handoverKeys } from "./handover.ts";
@@ -22,7 +22,9 @@ export interface Correction {
 
 export const syncIntervalKey = "woodpecker.logstore.segmentSyncPolicy.maxInterval";
 export const metadataSwitch = "AWS_EC2_METADATA_DISABLED";
+export const nodeRoleSwitch = "AWS_EC2_METADATA_ENABLE";
 const checksumSwitch = "AWS_REQUEST_CHECKSUM_CALCULATION";
+const keepAliveKey = "grpc.client.keepAliveTimeout";
 const checksumKey = "minio.ssl.useCRC32C";
 
 const forKey = (key: string) => ({ key, variable: environmentName(key) });
@@ -56,6 +58,17 @@ export const corrections: readonly Correction[] = [
     appliesTo: (context) => usesS3Client(context) && !needsMetadataService(context),
   },
   {
+    // Kubernetes targets leave this out for pods that have a role of their own.
+    variable: nodeRoleSwitch,
+    value: "true",
+    // With this value, Milvus logs in with the role of its EC2 instance, as earlier patches do.
+    appliesTo: ({ objects: { external, credentials }, milvusVersion }) =>
+      hasFeature(milvusVersion, "fewerAwsLogins") &&
+      external !== undefined &&
+      credentials === undefined &&
+      cloudOf(external) === "aws",
+  },
+  {
     // Milvus turns the SDK's trailing checksums off only for the clouds that it knows (milvus-io/milvus#49978).
     variable: checksumSwitch,
     value: "when_required",
@@ -66,10 +79,12 @@ export const corrections: readonly Correction[] = [
       !asksForChecksums(context),
   },
   {
-    ...forKey("grpc.client.keepAliveTimeout"),
+    // Milvus waits for 20 seconds, or for 2 in 2.6.28, 3.0.7 and later.
+    ...forKey(keepAliveKey),
     value: "5000",
     // With this value, a role gives up on a silent peer after 15 seconds, and not after 30.
-    appliesTo: ({ mode }) => mode === "distributed",
+    appliesTo: ({ mode, milvusVersion }) =>
+      mode === "distributed" && !isDefaultAtMost(milvusVersion, keepAliveKey, 5000),
   },
   {
     // Milvus finds the keys of Kafka's client by their prefix, so the variable keeps its dots.
@@ -110,6 +125,10 @@ export function correctionOf({ name, value }: Variable): Correction | undefined 
   );
 }
 
+function isDefaultAtMost(milvusVersion: string, key: string, limit: number): boolean {
+  return Number(findKey(milvusVersion, key)?.key.default) <= limit;
+}
+
 /** An earlier Woodpecker keeps each upload for 72 hours. At 30 ms, those are more files than 100Gi of ext4 can hold. */
 function deletesSmallBlocks(milvusVersion: string): boolean {
   return isAtLeast(milvusVersion, "2.6.3");
@@ -144,8 +163,6 @@ function asksForChecksums({ milvusVersion, config }: ClusterContext): boolean {
   return values.has(checksumKey) && isTrue(values.get(checksumKey));
 }
 
-const amazonHost = /\.amazonaws\.com(?:\.cn)?$/i;
-
 function usesS3Client({ objects }: ClusterContext): boolean {
   return !["local", "azure"].includes(objects.product.name);
 }
@@ -159,10 +176,10 @@ function needsMetadataService({ objects, config, milvusVersion }: ClusterContext
   const region =
     external?.region ?? cloudAt(host)?.region ?? config.get(normalizeKey("minio.region"));
   const knowsRegion = region !== undefined && hasFeature(milvusVersion, "remoteStorage");
-  return credentials === undefined || (amazonHost.test(host) && !knowsRegion);
+  return credentials === undefined || (isAmazonHost(host) && !knowsRegion);
 }
 
 function isUnknownS3({ objects: { external } }: ClusterContext): boolean {
   const host = external?.kind === "s3" ? external.endpoints[0]?.host : undefined;
-  return host !== undefined && !amazonHost.test(host) && cloudAt(host) === undefined;
+  return host !== undefined && !isAmazonHost(host) && cloudAt(host) === undefined;
 }

@@ -80,6 +80,10 @@ export function amazonRegionAt(host: string): string | undefined {
   return amazonEndpoints.map((pattern) => pattern.exec(host)?.[1]).find(Boolean);
 }
 
+export function isAmazonHost(host = ""): boolean {
+  return /\.amazonaws\.com(?:\.cn)?$/i.test(host);
+}
+
 export function isGlobalAmazon(host: string): boolean {
   return /^s3(?:-external-1|-accelerate(?:\.dualstack)?)?\.amazonaws\.com$/.test(host);
 }

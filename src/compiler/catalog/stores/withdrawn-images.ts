@@ -17,9 +17,6 @@ export const siloImage = imageOf("silo", "all");
 /** The fork of `mc` has the same entry point and a shell (pgsty/mc Dockerfile.goreleaser). */
 export const siloClientImage = imageOf("mc", "all");
 
-/** This chart pulls the former releases of MinIO and its client from quay.io (zilliztech/milvus-helm#316). */
-export const firstChartWithQuay = "5.0.28";
-
 const deleted = "MinIO's repositories on Docker Hub were deleted";
 const needsLogin = "quay.io refuses anonymous pulls";
 

@@ -22,7 +22,9 @@ export const line22: MilvusLine = {
   newest: "2.2.16",
   keysKnownUpTo: "2.2.16",
   charts: { first: "4.0.0", last: "4.0.34", defaults: { "2.2.0": "4.0.34" } },
-  fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
+  fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none", "milvus#50690": "none" },
+  // The first patch with databases.
+  affectedFrom: { "milvus#50690": "2.2.9" },
   checked: {
     newest: "2026-11-23",
     fixes: "2026-12-17",

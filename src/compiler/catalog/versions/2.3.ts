@@ -23,7 +23,7 @@ export const line23: MilvusLine = {
     coversComposeClusters: true,
     operator: "0.9.12",
   },
-  fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
+  fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none", "milvus#50690": "none" },
   checked: {
     newest: "2026-11-23",
     fixes: "2026-12-17",

@@ -25,7 +25,7 @@ export const line24: MilvusLine = {
     coversComposeClusters: true,
     operator: "1.1.9",
   },
-  fixes: { "CVE-2025-64513": "2.4.24", "CVE-2026-26190": "none" },
+  fixes: { "CVE-2025-64513": "2.4.24", "CVE-2026-26190": "none", "milvus#50690": "none" },
   checked: {
     newest: "2026-11-23",
     fixes: "2026-12-17",

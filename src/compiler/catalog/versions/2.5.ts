@@ -21,7 +21,7 @@ export const line25: MilvusLine = {
     coversComposeClusters: true,
     operator: "1.2.0",
   },
-  fixes: { "CVE-2025-64513": "2.5.21", "CVE-2026-26190": "2.5.27" },
+  fixes: { "CVE-2025-64513": "2.5.21", "CVE-2026-26190": "2.5.27", "milvus#50690": "none" },
   checked: {
     newest: "2026-11-23",
     fixes: "2026-12-17",

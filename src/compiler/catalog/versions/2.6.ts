@@ -18,14 +18,14 @@ export const line26: MilvusLine = {
   name: "2.6",
   source:
     "milvus-io/milvus cmd/milvus/util.go, cmd/roles/roles.go, configs/milvus.yaml " +
-    "@2.6.0 (288c69e924d) to @2.6.19 (5b99e9806de); pkg/util/paramtable @2.6.22",
+    "@2.6.0 (288c69e924d) to @2.6.19 (5b99e9806de); pkg/util/paramtable @2.6.28 (69fbdbc114)",
   oldest: "2.6.0",
-  newest: "2.6.27",
-  keysKnownUpTo: "2.6.22",
+  newest: "2.6.28",
+  keysKnownUpTo: "2.6.28",
   charts: {
     first: "5.0.0",
-    last: "5.0.26",
-    defaults: { "2.6.0": "5.0.19" },
+    last: "5.0.38",
+    defaults: { "2.6.0": "5.0.19", "2.6.28": "5.0.38" },
     supportsNewerCharts: true,
   },
   upgrade: {
@@ -45,6 +45,8 @@ export const line26: MilvusLine = {
     "GHSA-gg6q-4562-83ww": "2.6.25",
     "GHSA-jh4h-22hq-x74p": "2.6.25",
     "GHSA-v48h-wg8v-4qxq": "2.6.25",
+    // The backport of row-level security brought the fix: adcdbd544a.
+    "milvus#50690": "2.6.26",
   },
   listedUpTo: { "CVE-2026-69111": "2.6.22" },
   affectedFrom: { "GHSA-v48h-wg8v-4qxq": "2.6.16" },
@@ -55,10 +57,10 @@ export const line26: MilvusLine = {
     effect: "closes",
   },
   checked: {
-    newest: "2026-12-17",
+    newest: "2027-01-08",
     fixes: "2026-12-17",
-    charts: "2026-11-23",
-    keysKnownUpTo: "2026-12-17",
+    charts: "2027-01-08",
+    keysKnownUpTo: "2027-01-08",
   },
   roles: { standalone: ["standalone"], distributed },
   defaultRoles: { standalone: ["standalone"], distributed },
@@ -77,7 +79,7 @@ export const line26: MilvusLine = {
     ...line25.features,
     // Woodpecker replaces NATS: internal/util/streamingutil/util/wal_selector.go.
     natsmq: undefined,
-    // librdkafka 2.6.1: milvus-io/milvus#52666. The patch is inferred from the date of that merge.
+    // librdkafka 2.6.1: milvus-io/milvus#52666.
     kafka4Scram: "2.6.24",
     woodpecker: "2.6.0",
     // Earlier patches have no Azure client in Woodpecker: milvus-io/milvus#44592.
@@ -113,10 +115,18 @@ export const line26: MilvusLine = {
     lowCoordinatorPort: "2.6.8",
     // Earlier patches fail if data is deleted during the restore: zilliztech/milvus-backup docs/FAQ.md.
     restore: "2.6.12",
-    // A stopping standalone waits only 10 seconds for a successor: milvus-io/milvus#52026. The patch is inferred from
-    // the date of that change: 2.6.22 lacks its key.
+    // A stopping standalone waits only 10 seconds for a successor: milvus-io/milvus#52026.
     quickStandaloneStop: "2.6.23",
     // Variables may start with `MILVUS_CONF_`: 7210fc97806.
     prefixedVariables: "2.6.0",
+    // The next two came with Woodpecker 0.1.44. Without conditional writes, it fails unless it is told to use locks:
+    // zilliztech/woodpecker#167.
+    noAutomaticLocks: "2.6.24",
+    // Woodpecker keeps its metadata under the etcd root path (milvus-io/milvus PR #50201), unless the etcd has any
+    // below the old, fixed prefix: zilliztech/woodpecker meta/metadata_etcd.go @0.1.44.
+    woodpeckerRootPath: "2.6.24",
+    // The C++ client no longer uses EKS Pod Identity or ECS roles, and only uses an EC2 role if a variable tells it
+    // to: milvus-io/milvus#55156; milvus-io/milvus-storage cpp/src/filesystem/s3/s3_fs.cpp @48823358.
+    fewerAwsLogins: "2.6.27",
   },
 };

@@ -7,15 +7,14 @@ export const line30: MilvusLine = {
   name: "3.0",
   source:
     "milvus-io/milvus cmd/milvus/util.go, cmd/roles/roles.go, configs/milvus.yaml " +
-    "@3.0.0 (6298d2ff68f)",
+    "@3.0.0 (6298d2ff68f); pkg/util/paramtable @3.0.8 (5cb562accd)",
   oldest: "3.0.0",
-  newest: "3.0.6",
-  keysKnownUpTo: "3.0.0",
-  // These chart versions are based on release notes only (zilliztech/milvus-helm PR #316).
+  newest: "3.0.8",
+  keysKnownUpTo: "3.0.8",
   charts: {
     first: "5.0.22",
-    last: "5.0.33",
-    defaults: { "3.0.0": "5.0.33" },
+    last: "5.0.38",
+    defaults: { "3.0.0": "5.0.33", "3.0.8": "5.0.38" },
     supportsNewerCharts: true,
   },
   upgrade: {
@@ -45,10 +44,10 @@ export const line30: MilvusLine = {
     effect: "authenticates",
   },
   checked: {
-    newest: "2026-12-17",
+    newest: "2027-01-08",
     fixes: "2026-12-17",
-    charts: "2026-12-17",
-    keysKnownUpTo: "2026-12-17",
+    charts: "2027-01-08",
+    keysKnownUpTo: "2027-01-08",
   },
   // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19. Only this user and its group
   // may execute Milvus, which has mode 774: build/docker/milvus/ubuntu22.04/Dockerfile, milvus-io/milvus#46897.
@@ -66,15 +65,12 @@ export const line30: MilvusLine = {
     // milvus-backup supports 3.0.0 in neither direction: zilliztech/milvus-backup#1224.
     backup: "3.0.1",
     restore: "3.0.1",
-    // Without conditional writes, Woodpecker fails unless told to use locks: zilliztech/woodpecker#167, in 0.1.30.
-    noAutomaticLocks: "3.0.0",
     // `dataCoord.import.enableL0Import` is off, because such an import can drop deletes: milvus-io/milvus#51194.
     noDeleteImport: "3.0.0",
     // The metrics port has lost the routes below /api/v1/, except those that start with `_`: milvus-io/milvus#54028.
     noOldRestApi: "3.0.3",
-    // Woodpecker keeps its metadata under the etcd root path (milvus-io/milvus PR #50201), unless the etcd has any
-    // below the old, fixed prefix: zilliztech/woodpecker meta/metadata_etcd.go @0.1.33.
-    woodpeckerRootPath: "3.0.0",
+    // milvus-io/milvus#55155.
+    fewerAwsLogins: "3.0.6",
     // Woodpecker can run as a separate service: pkg/streaming/walimpls/impls/wp/builder.go.
     woodpeckerService: "3.0.0",
   },

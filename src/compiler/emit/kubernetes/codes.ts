@@ -48,6 +48,7 @@ export const sharedCodes = defineCodes({
       identity: message`"${"name"}" doesn't look like a valid identity for ${"cloud"}`,
       unusedIdentity: message`this identity is unused, because no object store authenticates with an identity from
         ${"cloud"}`,
+      nodeRole: message`${"variable"} is left out, because pods with an \`identity\` don't use the role of their node`,
       noClaim: message`\`storage-class\` has no effect, because ${"component"} doesn't have its own disk`,
       noGpu: message`\`spare-gpu\` has no effect, because no query, data or index node has GPUs`,
       object: message`\`--target ${"target"}\` doesn't generate any ${"kind"}${"owner"}`,

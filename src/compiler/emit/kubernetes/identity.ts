@@ -1,5 +1,6 @@
 /** Cloud identities: how a pod gets one, and where it asks for its tokens. */
 
+import { nodeRoleSwitch } from "../../catalog/milvus/corrections.ts";
 import type { Component, Deployment, External } from "../../model/schema.ts";
 import { identityAnnotations } from "../../model/trust.ts";
 
@@ -45,6 +46,20 @@ export function identityUsers(
   { components }: Deployment,
 ): readonly Component[] {
   return components.filter(({ cloudIdentity }) => cloudIdentity?.includes(cloud));
+}
+
+/** If IRSA failed once, Milvus would otherwise fall back to its node's role, and keep using that. */
+export function withoutNodeRole(
+  deployment: Deployment,
+  identity: Identity | undefined,
+): Deployment {
+  if (identity?.cloud !== "aws") return deployment;
+
+  const components = deployment.components.map((component) => ({
+    ...component,
+    variables: component.variables.filter(({ name }) => name !== nodeRoleSwitch),
+  }));
+  return { ...deployment, components };
 }
 
 type Address = External["addresses"][number];

@@ -18,6 +18,7 @@ import type {
   Publication,
 } from "../../model/schema.ts";
 import { contextOf, namespaceOf } from "../../model/target-settings.ts";
+import { withoutNodeRole } from "./identity.ts";
 import { type KubernetesSettings, readSettings } from "./settings.ts";
 
 export interface Layout {
@@ -46,8 +47,8 @@ export const asDeployed = once((whole: Deployment): Deployment => {
 });
 
 export function layOut(whole: Deployment, target: string): Layout {
-  const deployment = asDeployed(whole);
-  const options = readSettings(deployment, target);
+  const options = readSettings(asDeployed(whole), target);
+  const deployment = withoutNodeRole(asDeployed(whole), options.identity);
   return {
     deployment,
     target,

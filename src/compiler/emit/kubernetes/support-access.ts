@@ -1,6 +1,7 @@
 /** Checks the ways into a cluster and out of it: routes, `egress` and `identity`. */
 
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { nodeRoleSwitch } from "../../catalog/milvus/corrections.ts";
 import { hasPort, isOwn, type Reach, type ReachTable } from "../../model/reach.ts";
 import { cloudClasses } from "../reach/entrances.ts";
 import type { SharedLimits } from "./codes.ts";
@@ -115,7 +116,10 @@ function checkProxies({ rows }: ReachTable, { dropped }: SharedLimits): void {
       dropped("proxy", origin.at, { variable: origin.why }, help);
 }
 
-function checkIdentity({ deployment, options }: Layout, { dropped }: SharedLimits): void {
+function checkIdentity(
+  { deployment, options }: Layout,
+  { dropped, isWritten }: SharedLimits,
+): void {
   const { identity } = options;
   if (identity === undefined) return;
   const at = options.pathOf("identity");
@@ -128,4 +132,15 @@ function checkIdentity({ deployment, options }: Layout, { dropped }: SharedLimit
     const help = advising`Use that cloud's object store without \`credentials\`, or set ${toWrite("identity off")}.`;
     dropped("unusedIdentity", at, { cloud }, help);
   }
+
+  const nodeRole = deployment.components
+    .map((component) => ["components", component.name, "variables", nodeRoleSwitch] as const)
+    .find(isWritten);
+  if (cloud === "aws" && nodeRole)
+    dropped(
+      "nodeRole",
+      nodeRole,
+      { variable: nodeRoleSwitch },
+      advising`Remove the variable, or set ${toWrite("identity off")}.`,
+    );
 }

@@ -39,13 +39,6 @@ export function knownKey(
   const dataWarning =
     similar && choosesDataPlace(similar.name) ? dataWarnings.takesEffect : undefined;
   const hint = similar || setting === undefined ? undefined : searchKeys(written, line.name);
-  if (!mayBeNew) {
-    const help = isSection
-      ? sectionHelp(written, line.name)
-      : unknownKeyHelp(written, similar?.name, hint);
-    report("invalid-config", "key", { at, params, fixes, dataWarning, help });
-    return undefined;
-  }
 
   // This type accepts any value.
   const passedOn: ConfigurationKey = { name: written, type: "string-list" };
@@ -61,6 +54,14 @@ export function knownKey(
       help: `Replace it with \`${managementKey}\`, which protects the port in this version.`,
     });
     return passedOn;
+  }
+
+  if (!mayBeNew) {
+    const help = isSection
+      ? sectionHelp(written, line.name)
+      : unknownKeyHelp(written, similar?.name, hint);
+    report("invalid-config", "key", { at, params, fixes, dataWarning, help });
+    return undefined;
   }
 
   const last = listSeriesWith(written).findLast((series) => !isAtLeast(series, line.name));

@@ -19,8 +19,8 @@ export const unavailableConfigKey = defineRule({
     unread: message`Milvus ${"line"} ignores "${"key"}", even though it appears in milvus.yaml`,
   },
   examples: {
-    wrong: "milvus 2.6.25; config { common.enableFastPB false }",
-    right: "config { common.enableFastPB false }",
+    wrong: "milvus 2.6.26; config { proxy.exprParseCache.enabled false }",
+    right: "config { proxy.exprParseCache.enabled false }",
   },
   check({ deployment, written, report }) {
     const { milvusVersion: version, configuration } = deployment;
@@ -55,10 +55,10 @@ export const unavailableConfigKey = defineRule({
     isTolerated: true,
     examples: {
       wrong: values(
-        "image: { all: { tag: v2.6.25 } }",
-        userYaml("common: { enableFastPB: false }"),
+        "image: { all: { tag: v2.6.26 } }",
+        userYaml("proxy: { exprParseCache: { enabled: false } }"),
       ),
-      right: values(userYaml("common: { enableFastPB: false }")),
+      right: values(userYaml("proxy: { exprParseCache: { enabled: false } }")),
     },
   },
 });

@@ -251,9 +251,11 @@ const traps: readonly Trap[] = [
   },
   {
     in: ["operator"],
-    at: /^dependencies\.pulsar\.endpoint$/,
-    when: ({ text, above }) =>
-      above.isOn("external") && text !== "" && !/^[^/]+:\d+$|\$/.test(text),
+    at: /^dependencies\.pulsar\.endpoint(?:s\.\*)?$/,
+    when: ({ text, scope }) =>
+      scope.isOn("dependencies", "pulsar", "external") &&
+      text !== "" &&
+      !/^[^/]+:\d+$|\$/.test(text),
     says: "isn't in the form HOST:PORT",
     help: "Give the host and port without a scheme, such as `pulsar:6650`.",
     why: "The operator will treat the whole value as the host name, and use port 80.",

@@ -13,8 +13,10 @@ export const enabledIntrospection = defineRule({
   source: "GHSA-7ppg-37fh-vcr6; milvus-io/milvus configs/milvus.yaml @2.6.10, exprEnabled",
   messages: { on: message`the debug endpoint /expr is enabled` },
   examples: {
-    wrong: "config { common.security.exprEnabled true }",
-    right: "config { common.security.exprEnabled false }",
+    wrong:
+      'milvus 2.6.22; allow known-vulnerability "old"; config { common.security.exprEnabled true }',
+    right:
+      'milvus 2.6.22; allow known-vulnerability "old"; config { common.security.exprEnabled false }',
   },
   check({ deployment, report }) {
     const key = "common.security.exprEnabled";
@@ -24,7 +26,9 @@ export const enabledIntrospection = defineRule({
   yaml: {
     via: "program",
     examples: {
-      wrong: { standalone: 'COMMON_SECURITY_EXPR_ENABLED: "true"' },
+      wrong: {
+        standalone: ["image: milvusdb/milvus:v2.6.22", 'COMMON_SECURITY_EXPR_ENABLED: "true"'],
+      },
       right: {},
     },
   },

@@ -74,7 +74,10 @@ export function hasSameNames({ store, other }: Shared): boolean {
 }
 
 /** An example with a second standalone. Both have the first lines, and only the second has the others. */
-export function twoStandalones(both: readonly string[], ...own: readonly string[]): YamlExample {
+export function twoStandalones(
+  both: readonly string[],
+  ...own: readonly string[]
+): Exclude<YamlExample, string> {
   const second = [
     "image: milvusdb/milvus:v2.6.15",
     "command: milvus run standalone",

@@ -10,41 +10,43 @@ import { defineWorkspaceRule, message } from "../rule.ts";
 import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
-const one =
-  'cluster one standalone < milvus 2.6.27; storage woodpecker; external etcd "etcd.lan:2379" { root-path "one" } >';
-const two = `cluster two standalone < milvus 2.6.27; expose client 19531;
-  storage woodpecker; external etcd "etcd.lan:2379" { root-path "two" }`;
+const older = 'milvus 2.6.23; allow known-vulnerability "old"; storage woodpecker';
+const one = `cluster one standalone < ${older}
+  external etcd "etcd.lan:2379" { root-path "one" } >`;
+const two = `cluster two standalone < ${older}
+  expose client 19531; external etcd "etcd.lan:2379" { root-path "two" }`;
+const olderInYaml = { standalone: ["image: milvusdb/milvus:v2.6.15", "MQ_TYPE: woodpecker"] };
 
 const mixed = {
   severity: "warning",
   why:
     "The older Milvus stores the metadata of Woodpecker, its write-ahead log, under " +
-    "`woodpecker/` in etcd. Milvus 3.0 will switch to that prefix the next time it starts. If " +
-    "Milvus 3.0 was using this etcd first, it will then no longer find its own log.",
+    "`woodpecker/` in etcd. The newer Milvus will switch to that prefix the next time it starts. If " +
+    "the newer one was using this etcd first, it will then no longer find its own log.",
   help:
-    "Give the cluster that has no data yet its own etcd, or the same minor version as the other. Mixing " +
-    "versions is only safe if the older Milvus wrote to this etcd before Milvus 3.0 first started.",
+    "Give the cluster that has no data yet its own etcd, or the same version as the other. Mixing " +
+    "versions is only safe if the older Milvus wrote to this etcd before the newer one first started.",
 } as const;
 
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
   severity: "error",
-  summary: "two Milvus 2.6 clusters with Woodpecker use the same channel names in the same etcd",
+  summary: "two clusters with Woodpecker use the same channel names in the same etcd",
   why:
     "Clusters with the same channel names use the same etcd keys for Woodpecker, Milvus's " +
-    "write-ahead log. They take over each other's log, and writes hang. Before Milvus 3.0, " +
+    "write-ahead log. They take over each other's log, and writes hang. Before Milvus 2.6.24, " +
     "`root-path` and `woodpecker.meta.prefix` don't change those keys.",
   help:
     "Before the newer cluster stores any data, add `config { msgChannel.chanNamePrefix.cluster " +
     '"NAME" }` to it, with a name that no other cluster uses. Or give it its own etcd.',
   dataWarning: dataWarnings.otherName,
   source:
-    "zilliztech/woodpecker#165, meta/constant.go (v0.1.13), meta/metadata_etcd.go (v0.1.33); " +
+    "zilliztech/woodpecker#165, meta/constant.go (v0.1.13), meta/metadata_etcd.go (v0.1.44); " +
     " milvus-io/milvus PR #50201",
   messages: {
     same: message`clusters ${"names"} use the same Woodpecker channel names in etcd at ${"address"}`,
-    mixed: message`clusters ${"names"} both use Woodpecker with the etcd at ${"address"}, but one runs Milvus 3.0 and
-      the other an older version`,
+    mixed: message`clusters ${"names"} both use Woodpecker with the etcd at ${"address"}, but one runs Milvus 2.6.24
+      or later and the other an older version`,
     alone: message`the root path "${"path"}" won't keep Woodpecker's metadata separate from other clusters in the same
       etcd`,
   },
@@ -56,7 +58,7 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
     const clashes = sharedServices(resolved, "metadata", (a, b) => {
       // An identical root path is the more serious mistake, and `shared-root-path` reports it.
       if (haveSameRootPath(a, b) || channelsOf(a) !== channelsOf(b)) return false;
-      // Milvus 3.0 also uses the shared keys, once a cluster of 2.6 has created them.
+      // A newer Milvus also uses the shared keys, once an older one has created them.
       return [a, b].every(usesWoodpecker) && [a, b].some(ignoresRootPath);
     });
     for (const shared of clashes) {
@@ -106,12 +108,15 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
       "`msgChannel.chanNamePrefix.cluster` or its own etcd.",
     examples: {
       wrong: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ROOT_PATH: second"),
-      right: twoStandalones(
-        ["MQ_TYPE: woodpecker"],
-        "ETCD_ROOT_PATH: second",
-        "MINIO_ROOT_PATH: second",
-        "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
-      ),
+      right: {
+        ...twoStandalones(
+          ["MQ_TYPE: woodpecker"],
+          "ETCD_ROOT_PATH: second",
+          "MINIO_ROOT_PATH: second",
+          "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
+        ),
+        ...olderInYaml,
+      },
     },
     check(context) {
       const { view, version } = context;

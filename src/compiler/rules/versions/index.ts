@@ -14,6 +14,7 @@ export { unrestorableBackup } from "./unrestorable-backup.ts";
 export { unsupportedBackup } from "./unsupported-backup.ts";
 export { unsupportedGpu } from "./unsupported-gpu.ts";
 export { unsupportedGroup } from "./unsupported-group.ts";
+export { unsupportedIdentity } from "./unsupported-identity.ts";
 export { unsupportedMetadataStore } from "./unsupported-metadata-store.ts";
 export { unsupportedObjectStore } from "./unsupported-object-store.ts";
 export { unsupportedQueue } from "./unsupported-queue.ts";

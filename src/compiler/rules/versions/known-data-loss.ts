@@ -14,7 +14,7 @@ import {
   seaweedLossOf,
   seaweedReleaseOf,
 } from "../../catalog/stores/store-releases.ts";
-import { hasFeature, lineOf } from "../../catalog/version.ts";
+import { hasFeature, isAtLeast, lineOf } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { writtenChartOf } from "../../model/target-settings.ts";
 import { currentText } from "../../read/value.ts";
@@ -113,6 +113,18 @@ function milvusFinding(release: string, environment: Environment): Advisory["fin
   };
 }
 
+/** Only Milvus 3.0 can drop a field. An image with another kind of tag is not judged. */
+function backupAdvisory(image: string, milvusVersion: string): Advisory | undefined {
+  const release = releaseOf(image);
+  const isOld = /^0\.\d+\.\d+$/.test(release) && !isReleaseAtLeast(release, "0.6.3");
+  if (!isOld || !isAtLeast(milvusVersion, "3.0.0")) return undefined;
+
+  const fixedImage = withRelease(image, releaseOf(imageOf("backup", "")));
+  const loss = "can restore values into the wrong field if a field was dropped from the collection";
+  const why = "The restore reports success, so you only notice when you read the rows.";
+  return { finding: { params: { release, loss }, why, help: `Use ${fixedImage}.` }, fixedImage };
+}
+
 function serversOf(view: View, product: string): readonly Workload[] {
   const holders = view.stores.flatMap(({ disks }) => disks.map(({ workload }) => workload));
   const neighbours = view.neighbours.filter(({ name }) => holders.includes(name));
@@ -138,10 +150,11 @@ export const knownDataLoss = defineRule({
   help: "Make a backup, and then upgrade to a version that has the fix.",
   source:
     "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340; " +
-    "milvus-io/milvus#34255",
+    "milvus-io/milvus#34255; zilliztech/milvus-backup#1388",
   messages: {
     milvus: message`Milvus ${"release"} ${"loss"}`,
     seaweedfs: message`SeaweedFS ${"release"} ${"loss"}`,
+    backup: message`milvus-backup ${"release"} ${"loss"}`,
     etcd: message`etcd ${"release"} ${"loss"}`,
   },
   examples: {
@@ -156,9 +169,12 @@ export const knownDataLoss = defineRule({
     }
 
     for (const { name, product, image, count } of deployment.components) {
+      const at = ["components", name, "image"] as const;
+      const backup = product === "backup" && backupAdvisory(image, deployment.milvusVersion);
+      if (backup)
+        report("backup", { ...backup.finding, at, fixes: [write(`image "${backup.fixedImage}"`)] });
       if (product !== "seaweedfs" && product !== "etcd") continue;
 
-      const at = ["components", name, "image"] as const;
       const isWritten = written(at) !== undefined;
       const isUsual = !isWritten || written(["dependencies", "metadata", "version"]) !== undefined;
 

@@ -20,7 +20,7 @@ const disabling = `\`config { ${conditionWriteKey} disable }\``;
 
 const withoutSetting = {
   why:
-    "Milvus 3.0 won't start. If the cluster used a different object store before, nothing stops a second process " +
+    "Milvus 2.6.24 and later won't start. If the cluster used a different object store before, nothing stops a second process " +
     "from writing to the same log.",
   help: `Add ${disabling}, so that Woodpecker uses locks in etcd instead.`,
 } as const;

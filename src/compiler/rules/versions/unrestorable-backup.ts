@@ -31,7 +31,8 @@ export const unrestorableBackup = defineRule({
           params: { version },
           why:
             "These backups use the binlog format. milvus-backup still accepts that format for Milvus 3, but " +
-            "defaults to the snapshot format there.",
+            "defaults to the snapshot format there. It may refuse to restore a collection from " +
+            "which a field was dropped.",
           help:
             "Test a restore (see `milvusc explain restore`), and then add `allow " +
             'unrestorable-backup "restored on DATE"`.',

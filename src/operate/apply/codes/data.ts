@@ -72,7 +72,7 @@ export const dataRefusals = {
   "unstartable-store": {
     summary: "the operator would install an object store that can't start",
     why:
-      "Milvus Operator 1.3.11 and later install new object stores with the Silo chart. That chart " +
+      "Milvus Operator 1.3.10 and later install new object stores with the Silo chart. That chart " +
       "runs `silo server`, which isn't in the MinIO image.",
     help: "Set `image` in `storage minio` to the Silo image named in the error message, or use `external s3`.",
   },

@@ -88,9 +88,13 @@ function findRestartedStore(
   if (store === undefined) return undefined;
   const { components } = before.resolved.deployment;
   const image = components.find(({ product }) => product === store.product)?.image;
+  const chart = before.view.chart?.text;
   return {
     reason: `the new version would also restart ${store.product}`,
-    help: `To keep its current image, add \`image "${image}"\` to the ${store.product} block.`,
+    help:
+      chart === after.view.chart?.text
+        ? `To keep its current image, add \`image "${image}"\` to the ${store.product} block.`
+        : `To keep the current Helm chart, add \`chart ${chart}\` to \`target helm\`.`,
   };
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Span } from "../../../base/text/source.ts";
 import { storeVariables } from "../../../compiler/catalog/charts/long-defaults.ts";
-import { isEmptyValue, isSame } from "../../../compiler/read/fields.ts";
+import { fieldsOf, isEmptyValue, isSame, without } from "../../../compiler/read/fields.ts";
 import { entriesAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import {
@@ -110,14 +110,22 @@ function describeEdit(sides: Sides, path: Path): ChartEdit {
     return isEmptyDefault ? undefined : (value ?? defaultVariables(path));
   });
   const found = sides.map((side) => findTargets(side, path));
+  const targets = found.every((one) => one !== undefined) ? found.flat() : undefined;
+  const onlyScales =
+    path.at(-1) === "groups" && isSame(withoutReplicas(before), withoutReplicas(after));
   const [, { values, isOfOperator }] = sides;
   return {
     path: isOfOperator ? path.slice(1) : path,
     before,
     after,
-    targets: found.every((targets) => targets !== undefined) ? found.flat() : undefined,
+    targets: onlyScales ? targets?.map((target) => target.replace(/^pod:/, "replicas:")) : targets,
     at: values.take(...path)?.at,
   };
+}
+
+/** The table has one effect for the whole list of a role's groups. */
+function withoutReplicas(groups: unknown): unknown {
+  return Array.isArray(groups) ? groups.map((one) => without(fieldsOf(one), "replicas")) : groups;
 }
 
 /** A written list replaces the chart's own variables. Those that it repeats do not change. */

@@ -1,4 +1,4 @@
-/** Looks up what Helm has rendered for a key or a step of the Milvus chart. `scripts/read-chart.mjs` records that. */
+/** Looks up what Helm has rendered for a key or a step of the chart. `scripts/update-catalog.mjs` records that. */
 import { oncePerText } from "../../../base/text/once.ts";
 import {
   type Effect,

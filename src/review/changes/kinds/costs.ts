@@ -144,11 +144,11 @@ export const changedChart = defineChange({
   summary: "the chart's version changes, and milvusc doesn't know how the two versions differ",
   why: "milvusc doesn't know how these chart versions differ, so it assumes that every pod will restart.",
   help: "To see what changes, compare the output of `helm template` for both versions.",
-  source: "zilliztech/milvus-helm charts/milvus/templates, from 4.2.2 to 5.0.19",
+  source: "zilliztech/milvus-helm charts/milvus/templates, from 4.2.2 to 5.0.38",
   example: {
     target: "helm",
-    before: "standalone < milvus 2.6.27; target helm { chart 5.0.22 } >",
-    after: "standalone < milvus 2.6.27; target helm { chart 5.0.33 } >",
+    before: "standalone < milvus 2.6.27; target helm { chart 5.0.38 } >",
+    after: "standalone < milvus 2.6.27; target helm { chart 5.0.99 } >",
   },
   find(comparison) {
     const step = comparison.chartEdits.find(({ isStep, targets }) => isStep && !targets);

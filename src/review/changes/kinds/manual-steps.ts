@@ -100,7 +100,15 @@ const unsafeStoreRestart = defineChange({
     const keepsMembers = store?.members === findUnsafeLogStore(comparison.after.stores)?.members;
     if (store === undefined || !keepsMembers) return [];
 
-    return comparison.components
+    const step = comparison.chartEdits.find(({ isStep }) => isStep);
+    const helpForProgram =
+      `${isSynced(comparison.after) ? "Before you merge this change, suspend syncing and" : "Before you apply this change,"} ` +
+      "run `milvusc stop`, which stops the cluster and keeps its data. See `milvusc explain drain`." +
+      (step
+        ? ` To keep your Helm chart instead, add \`chart ${step.before}\` to \`target helm\`.`
+        : "");
+
+    const restarts = comparison.components
       .filter(({ replaced }) => replaced.some(({ name }) => store.workloads.includes(name)))
       .filter((change) => change.after.length > 0)
       .map((change) => ({
@@ -111,12 +119,18 @@ const unsafeStoreRestart = defineChange({
           `will restart ${isInterrupted(change, comparison) ? "" : "one replica at a time "}` +
             "while Woodpecker writes its log there",
         ),
-        helpForProgram:
-          `${isSynced(comparison.after) ? "Before you merge this change, suspend syncing and" : "Before you apply this change,"} ` +
-          "run `milvusc stop`, which stops the cluster and keeps its data. See `milvusc explain drain`.",
+        helpForProgram,
         shownValues: [],
         consequence: undefined,
       }));
+
+    const unknown = comparison.chartEdits.find(
+      ({ targets, isStep, path }) => !targets && (isStep || path[0] === store.product),
+    );
+    if (restarts.length > 0 || unknown === undefined) return restarts;
+    const causes = [["targets", "helm"], ["milvusVersion"]] as const;
+    const risk = "may restart while Woodpecker writes its log there";
+    return [{ ...about(store.product, risk), helpForProgram, causes, at: unknown.at }];
   },
 });
 

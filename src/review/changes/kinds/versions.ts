@@ -19,7 +19,7 @@ import {
 import { versionOf as versionOfImage } from "../../../compiler/read/cluster/cluster.ts";
 import { isDiskOff } from "../../../compiler/read/compare-stores.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { Store, View, Workload } from "../../../compiler/read/view.ts";
+import { type Store, storeOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
@@ -94,6 +94,10 @@ const downgradeHelp =
   "If you upgraded with `milvusc apply --upgrade copy`, you can undo that with `milvusc apply --rollback`. " +
   "See `milvusc explain upgrades`.";
 
+function queueOf({ before }: Comparison): string | undefined {
+  return storeOf(before, "queue")?.product;
+}
+
 const olderMilvus = defineChange({
   code: "older-milvus",
   rank: "data",
@@ -111,7 +115,7 @@ const olderMilvus = defineChange({
       if (isAtLeast(now, old)) return false;
       const help = canApply(comparison.after) ? { helpForProgram: downgradeHelp } : {};
       if (lineName(old) !== lineName(now)) return help;
-      const change = formatChangeBetween(now, old);
+      const change = formatChangeBetween(now, old, queueOf(comparison));
       return (
         change !== undefined && { ...help, why: `${change}, which ${now} may be unable to read.` }
       );
@@ -136,7 +140,8 @@ const olderPatch = defineChange({
   find: (comparison) =>
     findVersionChange(comparison, (old, now) => {
       const isPatch = !isAtLeast(now, old) && lineName(old) === lineName(now);
-      if (!isPatch || formatChangeBetween(now, old) !== undefined) return false;
+      if (!isPatch || formatChangeBetween(now, old, queueOf(comparison)) !== undefined)
+        return false;
       return { subjects: partsNamed("milvus") };
     }),
 });

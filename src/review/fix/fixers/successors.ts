@@ -4,13 +4,11 @@ import { originOf } from "../../../compiler/catalog/image-traits.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import {
   describeDataRisk,
-  firstChartWithQuay,
   hasOldFormat,
   isClientImage,
   isSameRelease,
   siloImage,
 } from "../../../compiler/catalog/stores/withdrawn-images.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { isLasting } from "../../../compiler/read/cluster/disks.ts";
 import { findSuccessor, type WithdrawnImage } from "../../../compiler/read/images.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -63,8 +61,7 @@ export function describeRisk(
 ): string | undefined {
   const { image, workload, possibleTags } = marked;
   // A chart that is newer than the catalog may have a newer image.
-  const isOfUnknownChart =
-    possibleTags && view.chart && compareVersions(view.chart.text, firstChartWithQuay) > 0;
+  const isOfUnknownChart = possibleTags && view.nearestChart !== undefined;
   if (isSameRelease(image, successor) && isOfUnknownChart)
     return (
       `milvusc doesn't know which images Helm chart ${view.chart?.text} uses, so ` +

@@ -26,6 +26,7 @@ import { subchartFolders } from "../../../compiler/read/kubernetes/subcharts.ts"
 import { unreadKeys } from "../../../compiler/read/kubernetes/unread-keys.ts";
 import {
   entriesAt,
+  flagAt,
   get,
   itemsAt,
   mapNode,
@@ -41,6 +42,7 @@ import type {
   Ignored,
   Reader,
   Spelled,
+  Unread,
   View,
   Workload,
 } from "../../../compiler/read/view.ts";
@@ -100,7 +102,7 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
     values,
     reads: chart.reads,
     objects: objectsIn(files),
-    unread: [],
+    unread: unknownQueue(root, isExact),
   };
   const workloads = readWorkloads(release);
   const layers = chartLayers(release, workloads);
@@ -139,11 +141,24 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
       ...ignoredIn(
         root,
         named || isExact ? [chart] : [...(chartLimit ? [chart] : []), ...possibleCharts(version)],
-      ),
+      ).filter(({ path }) => isExact || path[0] !== nextPulsar),
       ...misplaced(files, owner),
     ],
   };
   return { value, diagnostics };
+}
+
+/**
+ * The chart's next version deploys Pulsar 4 for this section. It may take over the volumes of `pulsarv3`, which it
+ * decides by looking at the cluster (zilliztech/milvus-helm templates/_pulsar.tpl @efa4056).
+ */
+const nextPulsar = "pulsarv4";
+
+function unknownQueue(root: YamlNode, isChartKnown: boolean): Unread[] {
+  const enabled = get(root, nextPulsar, "enabled");
+  if (isChartKnown || enabled === undefined || !flagAt(enabled)) return [];
+  const why = `\`${nextPulsar}\` is for a newer Helm chart than milvusc knows`;
+  return [{ why, at: enabled.at, hides: "settings" }];
 }
 
 /** The files for `gitops` install the release, and are no part of it. */

@@ -1,4 +1,5 @@
 /** What the Milvus chart deploys for a set of values (zilliztech/milvus-helm charts/milvus/templates). */
+import { groupsKey } from "../../../compiler/catalog/charts/groups.ts";
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import { plainWorkload } from "../../../compiler/read/cluster/cluster.ts";
 import type { Manifests } from "../../../compiler/read/kubernetes/manifests.ts";
@@ -6,6 +7,7 @@ import { mountsOf, temporary } from "../../../compiler/read/kubernetes/mounts.ts
 import {
   countOf,
   exposed,
+  knownAt,
   leastReplicas,
   splitInto,
 } from "../../../compiler/read/kubernetes/objects.ts";
@@ -19,10 +21,10 @@ import {
   subchartWorkload,
 } from "../../../compiler/read/kubernetes/subcharts.ts";
 import { variablesOf } from "../../../compiler/read/kubernetes/variables.ts";
-import type { YamlNode } from "../../../compiler/read/node.ts";
+import { itemsAt, textAt } from "../../../compiler/read/node.ts";
 import { normalPath } from "../../../compiler/read/paths.ts";
 import { joined, known, type Value } from "../../../compiler/read/value.ts";
-import type { Mount, Port, Workload } from "../../../compiler/read/view.ts";
+import type { Group, Mount, Port, Workload } from "../../../compiler/read/view.ts";
 
 export interface Release extends Manifests {
   readonly values: Section;
@@ -109,14 +111,7 @@ function role(name: string, full: Value, release: Release): Workload {
     product: "milvus",
     // The chart runs one standalone, whatever `replicas` says.
     ...(!isStandalone && count),
-    ...splitInto(
-      resourceGroups(name, release).map(({ value, at }) => ({
-        name: String(value),
-        count: count.count,
-        variables: new Map([[groupVariable, { value: known(String(value), at), at }]]),
-        at,
-      })),
-    ),
+    ...splitInto(groupsOf(name, count.count, release)),
     image: imageOf(values.part("image", "all")),
     mounts: [
       ...(isStandalone ? ownDisk(own, full) : []),
@@ -144,10 +139,29 @@ function replicator(full: Value, release: Release): Workload {
   return { ...pods("cdc", release), component, count, isRolling };
 }
 
-/** The chart runs all replicas of these roles once for each resource group. */
-function resourceGroups(role: string, { values, reads }: Release): readonly YamlNode[] {
-  const isSplit = role === "queryNode" || role === "streamingNode";
-  return isSplit && reads("replicaResourceGroups") ? values.items("replicaResourceGroups") : [];
+/** Returns the Deployments of a role that has several. Its `groups` win over the resource groups of the cluster. */
+function groupsOf(role: string, replicas: number, release: Release): readonly Group[] {
+  const { values, reads } = release;
+  const written = reads(role, "groups") ? values.items(role, "groups") : [];
+  const isScaled = values.isOn(role, "hpa", "enabled");
+  if (written.length > 0)
+    return written.map((group) => ({
+      name: textAt(group, "name") ?? "",
+      count: countOf(isScaled ? undefined : knownAt(group, "replicas"), known(String(replicas)))
+        .count,
+      variables: variablesOf(role, { env: itemsAt(group, "extraEnv") }, release),
+      node: group,
+      at: group.at,
+    }));
+
+  // The chart runs all replicas of these roles once for each resource group.
+  const isSplit = (role === "queryNode" || role === "streamingNode") && reads(groupsKey);
+  return (isSplit ? values.items(groupsKey) : []).map(({ value, at }) => ({
+    name: String(value),
+    count: replicas,
+    variables: new Map([[groupVariable, { value: known(String(value), at), at }]]),
+    at,
+  }));
 }
 
 /** With `disk.enabled`, an emptyDir hides the folder `data` of the claim. */

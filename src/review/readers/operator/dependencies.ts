@@ -28,7 +28,7 @@ export interface Resource extends Manifests {
   readonly hasStreaming: boolean;
 }
 
-/** The operator takes the defaults of the stores from this version of the Milvus chart (its Makefile). */
+/** The operator takes the defaults of the stores from this version of the Milvus chart (Makefile @1.3.9). */
 const defaultsChart = "5.0.26";
 const oldDefaultsChart = "4.1.0";
 
@@ -163,6 +163,12 @@ function login(storage: Section, deployed: Workload | undefined): readonly Setti
   return [installed("minio.accessKeyID", user), installed("minio.secretAccessKey", password)];
 }
 
+/** The first of `endpoints` wins over `endpoint`, even without `external` (pkg/controllers/configmaps.go @1.3.10). */
+function firstBrokerOf({ spec }: Resource): Value | undefined {
+  const [first] = spec.items("dependencies", "pulsar", "endpoints");
+  return first && known(String(first.value), spanOfNode(first));
+}
+
 function queueSettings(
   resource: Resource,
   address: (section: string, key: string) => Value,
@@ -177,7 +183,7 @@ function queueSettings(
   if (queue.text === "pulsar")
     return [
       type,
-      installed("pulsar.address", address("pulsar", "endpoint")),
+      installed("pulsar.address", firstBrokerOf(resource) ?? address("pulsar", "endpoint")),
       ...removed("rocksmq.path"),
     ];
   if (queue.text === "kafka")

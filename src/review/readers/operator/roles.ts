@@ -31,6 +31,8 @@ export const roleFields: readonly string[] = [
   "cdc",
 ];
 
+const graceField = "terminationGracePeriodSeconds";
+
 /** Fields that change other objects, and replace no pod. */
 const besidePods = {
   ofAll: [
@@ -48,6 +50,7 @@ const besidePods = {
     "serviceIPFamilyPolicy",
     "rollingUpdate",
     "hpa",
+    "podDisruptionBudget",
   ],
 };
 
@@ -91,6 +94,7 @@ function role(name: string, resource: Resource): Workload {
   const type = servesClients ? own.value("serviceType") : undefined;
   const commands =
     [own.items("commands"), all.items("commands")].find(({ length }) => length > 0) ?? [];
+  const grace = own.value(graceField) ?? all.value(graceField);
   const shared = {
     ...without(fieldsOf(spec.node?.value), "components", "dependencies"),
     ...without(fieldsOf(all.node?.value), "image", ...roleFields, ...besidePods.ofAll),
@@ -141,8 +145,8 @@ function role(name: string, resource: Resource): Workload {
       shared,
     },
     isRolling: isRolling(name, resource),
-    // The operator waits a month.
-    stopSeconds: 30 * 24 * 3600,
+    // By default, the operator waits a month.
+    stopSeconds: grace?.kind === "known" ? Number(grace.text) : 30 * 24 * 3600,
   };
 }
 
@@ -167,7 +171,10 @@ function connectionsOf({ spec }: Resource): Fields {
     "etcd.endpoints",
     "storage.endpoint",
     "storage.secretRef",
+    "storage.ssl.caConfigMapRef",
+    "storage.ssl.caConfigMapKey",
     "pulsar.endpoint",
+    "pulsar.endpoints",
     "kafka.brokerList",
     "kafka.secretRef",
   ];

@@ -1,0 +1,2 @@
+export function fileOf(name: string): string;
+export function operatorTable(definition: string): string;
