@@ -164,9 +164,25 @@ const status: Fields<StatusJson> = {
       replicas: "The number of replicas that it should have.",
       versions: "Its image tags. There can be several during an upgrade.",
       restarts: "How often its containers have restarted.",
+      problems: [
+        "What is wrong with its replicas.",
+        {
+          code:
+            "One of `crash`, `out-of-memory`, `unready`, `stopped`, `paused`, `unstarted`, `refused-start`, " +
+            "`unpullable-image`, `unschedulable`, `lost-node`, `ended-pod`, `undeleted`, `leaving`, `orphan` or `missing`.",
+          message: "The problem, as text.",
+        },
+      ],
     },
   ],
   missing: "Components that were applied, but no longer exist.",
+  data: [
+    "For a stopped cluster, what has become of its data. Otherwise `null`.",
+    {
+      state: "`kept`, `incomplete`, or `unknown` if milvusc can't see all of its disks.",
+      missing: "The volumes, folders and PVCs that don't exist.",
+    },
+  ],
   address: "Where clients connect, as `host:port`, or `null`.",
   startedFrom: "On Compose, the folder that Milvus was started from, if it's a different one.",
   lastApply: [
@@ -216,7 +232,9 @@ const doctor: Fields<Omit<Diagnosis, "diagnostics">> & Record<"version" | "diagn
       restarts: "How often it has restarted.",
     },
   ],
-  stopping: "Milvus pods that are being deleted but are still running.",
+  stopping:
+    "Milvus pods that are being deleted but are still running. If no other pods are left, data stores too.",
+  missingDisks: "For a stopped cluster, the volumes, folders and PVCs that don't exist.",
   missingPods: "Which workloads have too few ready pods, as text.",
   collections: [
     "The collections, if Milvus listed them. Outside the default database, a name is `DATABASE.COLLECTION`.",

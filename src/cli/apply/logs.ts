@@ -5,7 +5,12 @@ import type { User } from "../../base/host/user.ts";
 import { listed } from "../../base/text/lists.ts";
 import { parseDuration } from "../../compiler/model/quantity.ts";
 import type { Inspected } from "../../operate/apply/status/status.ts";
-import type { Component, LogCommand, LogOptions } from "../../operate/cluster/components.ts";
+import {
+  type Component,
+  type LogCommand,
+  type LogOptions,
+  listComponents,
+} from "../../operate/cluster/components.ts";
 import type { Container } from "../../operate/cluster/observations/observations.ts";
 import { Failure, type Tools } from "../../operate/cluster/tools.ts";
 import { createLogHider } from "../../operate/doctor/redact.ts";
@@ -25,7 +30,8 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
   const advice = "To see the state of the cluster, run `milvusc status`.";
 
   return await inspectCluster(call, { machine, user }, async (cluster, output) => {
-    const { components, listLogCommands } = await cluster.readComponents();
+    const running = await cluster.readComponents();
+    const components = listComponents(running);
     const containers = selectContainers(components, name);
     if (containers.length === 0)
       throw new Failure(`${name ?? "Milvus"} has no containers in ${cluster.subject}`, [advice]);
@@ -41,7 +47,7 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
     // Most replicas have never restarted, and that needs no note.
     if (without.length > 0 && !options.isPrevious) output.error(`note: ${gap}\n`);
 
-    const commands = listLogCommands(containers.filter(hasLog), options);
+    const commands = running.listLogCommands(containers.filter(hasLog), options);
     const everyContainer = components.flatMap((component) => component.containers);
     const failures = await printLogs(commands, options.follows, cluster.tools, {
       host: call.host,

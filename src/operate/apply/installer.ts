@@ -6,6 +6,7 @@ import type { YamlFile } from "../../compiler/read/node.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import { about } from "../../review/changes/sentences.ts";
 import type { Grace } from "../../review/changes/stop-times.ts";
+import type { Fault } from "../cluster/condition.ts";
 import type { Tools } from "../cluster/tools.ts";
 import type { Refusal } from "./codes/index.ts";
 import type { FieldChange } from "./fields.ts";
@@ -144,6 +145,8 @@ export interface Cause {
   readonly component: string;
   /** One line. It has no counter and no time, because each new text is printed. */
   readonly reason: string;
+  /** Set if the reason is the fault of one replica. */
+  readonly fault?: Fault;
   /** Set after a crash. Returns the last lines of the log. The caller hides the secrets that it knows. */
   readLog?(): Promise<readonly string[]>;
   /** The container starts again. Many exit once, as MinIO does before DNS has its name, so the log is not shown yet. */

@@ -8,6 +8,15 @@ import { identify, roleOf } from "../../compiler/read/cluster/commands.ts";
 import { labelOf } from "../../compiler/read/groups.ts";
 import { known } from "../../compiler/read/value.ts";
 import type { Store, View, Workload } from "../../compiler/read/view.ts";
+import {
+  type Condition,
+  conditionOf,
+  endedOnRequest,
+  type Fault,
+  isLooping,
+  killedCode,
+  terminatedCode,
+} from "./condition.ts";
 import type { Container, Observations } from "./observations/observations.ts";
 
 export interface System extends Observations {
@@ -30,12 +39,9 @@ export interface Member extends Container {
   readonly role: "milvus" | Store["kind"] | "task" | "other";
   /** Its part of the files. */
   readonly workload: Workload | undefined;
-  /** `waiting` has never been started. `failing` runs, but should have been ready by now. */
-  readonly condition: "ready" | "starting" | "waiting" | "failing" | "down";
+  readonly condition: Condition["state"];
+  readonly fault: Fault | undefined;
 }
-
-/** How long a container without a health check may take to start. */
-export const startSeconds = 180;
 
 /** A command can hold the whole script of the data check, so each container is searched only once. */
 export const identityOf = once(identifyContainer);
@@ -84,8 +90,9 @@ export function systemOf(
       candidates?.find((one) => labelOf(one) === container.variables[groupVariable]) ??
       candidates?.[0];
     const role = workload?.isTask ? "task" : identity.role;
-    const condition = conditionOf(container, role, seen.at);
-    return { ...container, ...identity, role, workload, condition, log: logOf(container, seen.at) };
+    const { state: condition, fault } = conditionOf(container, role === "task", seen.at);
+    const log = logOf(container, seen.at);
+    return { ...container, ...identity, role, workload, condition, fault, log };
   });
   return {
     ...seen,
@@ -118,33 +125,6 @@ export function stopTimeOf({ log, state, startedAt = 0 }: Container): number | u
   return log?.findLast(({ text, last }) => text.includes(stopText) && last > startedAt)?.last;
 }
 
-/** For so long after its start, a program may be too busy to answer. */
-const busySeconds = 30;
-
-export function conditionOf(
-  container: Container,
-  role: Member["role"],
-  now: number,
-): Member["condition"] {
-  const { state, health, answer, error, exitCode, startedAt = now } = container;
-  if (state === "created") return error === undefined ? "waiting" : "down";
-  if (role === "task" && state === "exited" && exitCode === 0) return "ready";
-  if (state !== "running") return "down";
-  if (isLooping(container, now) && !answer?.isGood && health !== "healthy") return "failing";
-  if (role === "task" && container.pod === undefined) return "ready";
-  // The result of a health check may be minutes old, so the container's own answer comes first.
-  if (answer?.isGood ?? (health === "healthy" || (health === undefined && role !== "task")))
-    return "ready";
-  const age = now - startedAt;
-  if (health === "starting" || (health !== "unhealthy" && age < busySeconds)) return "starting";
-  return health === undefined && !answer?.isSilent && age < startSeconds ? "starting" : "failing";
-}
-
-/** Whether it ends again and again. Kubernetes and Docker count restarts for ever, so the last one must be recent. */
-export function isLooping({ restarts, startedAt = 0, state }: Container, now: number): boolean {
-  return restarts >= 2 && (state === "restarting" || now - startedAt < startSeconds);
-}
-
 export function isStore({ role }: Pick<Member, "role">): boolean {
   return role === "metadata" || role === "objects" || role === "queue";
 }
@@ -175,15 +155,11 @@ export function hasChannels({ role, component }: Pick<Member, "role" | "componen
   );
 }
 
-/** A process that a signal ends has the exit code 128 plus the signal's number. */
-export const killedCode = 137;
-const terminatedCode = 143;
-
 /** Whether it ended because of `docker stop` or `docker kill`. Milvus may crash while it shuts down. */
 export function wasStopped(member: Member): boolean {
-  const { state, exitCode = 0, role, pod, wasOutOfMemory } = member;
-  if (state !== "exited" || role === "task" || pod !== undefined || wasOutOfMemory) return false;
-  return [0, killedCode, terminatedCode].includes(exitCode) || stopTimeOf(member) !== undefined;
+  const { role, pod, wasOutOfMemory } = member;
+  if (role === "task" || pod !== undefined || wasOutOfMemory) return false;
+  return endedOnRequest(member) || stopTimeOf(member) !== undefined;
 }
 
 /** Whether the whole cluster was shut down, as by `docker compose stop`. */

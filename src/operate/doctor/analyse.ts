@@ -59,6 +59,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
   const shown = system.members.filter(
     ({ role, condition }) => role !== "task" || (condition !== "ready" && condition !== "waiting"),
   );
+  const missingDisks = hasKeptData(system) ? listMissingDisks(system) : [];
   const room = listRoom(system.members);
   const applications = listApplications(system);
   const access = describeAccess(system);
@@ -92,6 +93,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
       ...listStrandedPods(system),
     ],
     stopping: seen.objects?.stopping,
+    ...(missingDisks.length > 0 && { missingDisks }),
     missingPods: describeMissingPods(seen),
     collections: listCollections(system),
     ...(room.length > 0 && { room }),
@@ -175,6 +177,19 @@ function hasKeptData({ containers, members, objects, machine, file }: System): b
     ({ source, isExternal }) => !isExternal && machine?.volumes?.[currentText(source)],
   );
   return hasVolume || machine?.folders?.some(({ hasFiles }) => hasFiles) === true;
+}
+
+function listMissingDisks({ objects, machine }: System): readonly string[] {
+  const volumes = Object.entries(machine?.volumes ?? {});
+  // A store creates the folders below its mount when it first needs them.
+  const folders = (machine?.folders ?? []).filter(
+    ({ path }, _, all) => !all.some((other) => path.startsWith(`${other.path}/`)),
+  );
+  return [
+    ...(objects?.missingClaims ?? []),
+    ...volumes.filter(([, exists]) => !exists).map(([name]) => name),
+    ...folders.filter(({ owner }) => owner === undefined).map(({ path }) => path),
+  ];
 }
 
 function statusOf(system: System, checks: readonly Check[]): Diagnosis["status"] {

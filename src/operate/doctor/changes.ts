@@ -16,20 +16,6 @@ const notDrift = ["unknown-data", "missing-secret", "variable-place", "reduced-r
 /** What applying the files would do to the containers. */
 export const changesOf = once(({ running, file, files, members }: System): readonly Change[] => {
   if (running?.mode === undefined || file?.mode === undefined) return [];
-  const lacking = file.workloads.filter(
-    ({ name }) => !members.some(({ service }) => service === name),
-  );
-  // Without its container, nothing tells where a store was. `stopped-container` reports it.
-  const isIncomplete = running.stores.some(
-    (store, index) =>
-      store.placement === "external" &&
-      lacking.some(
-        ({ name }) =>
-          file.stores[index]?.workloads.includes(name) &&
-          store.addresses.some(({ text }) => text.startsWith(`${name}:`)),
-      ),
-  );
-  if (isIncomplete) return [];
 
   // The application's own Attu or MinIO is no leftover of the cluster.
   const foreign = listIncluderServices(files, file);

@@ -83,10 +83,12 @@ export interface Diagnosis {
     readonly condition: "ready" | "starting" | "waiting" | "failing" | "down";
     readonly restarts: number;
   }[];
-  /** The pods of Milvus that are being deleted, and still run. */
+  /** The pods of Milvus that are being deleted, and still run. Once no others are left, those of its stores too. */
   readonly stopping?: readonly string[] | undefined;
   /** Such as `minio has 5 of 6 pods ready`. */
   readonly missingPods?: string | undefined;
+  /** Of a stopped cluster: the volumes, folders and PVCs of its stores that don't exist. */
+  readonly missingDisks?: readonly string[];
   /** Missing if Milvus did not list them. Saved observations do not have their names. */
   readonly collections?: Collections | undefined;
   /** Missing if no such container could be read. */

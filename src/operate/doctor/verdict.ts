@@ -94,13 +94,18 @@ export function describeVerdict(diagnosis: Diagnosis, caveat?: string): string {
     status === "running" &&
     diagnosis.checks.every(({ outcome, gap }) => outcome === "passed" || gap);
   const hasOnlyData = status === "stopped" && diagnosis.containers.length === 0;
-  const state = hasOnlyData
-    ? "The cluster is stopped, and its data has been kept."
-    : openings[status];
+  const state = hasOnlyData ? describeStopped(diagnosis) : openings[status];
   const opening = isSampled
     ? "Milvus works, but only a sample of the collections was tested."
     : state;
   return [opening, count && `${count}.`, ...remarks].filter(Boolean).join(" ");
+}
+
+function describeStopped({ stopping, missingDisks }: Diagnosis): string {
+  if (stopping) return `The cluster is still stopping: waiting for ${listed(stopping)}.`;
+  return missingDisks
+    ? `The cluster is stopped, and these volumes or folders are missing: ${listed(missingDisks)}.`
+    : "The cluster is stopped, and its data has been kept.";
 }
 
 function countFindings(diagnosis: Diagnosis, hasCaveat: boolean): string {

@@ -57,6 +57,7 @@ describe.each(targets)("on %s", (target) => {
       replicas: 1,
       versions: ["2.6.27"],
       restarts: 0,
+      problems: [],
     });
   });
 

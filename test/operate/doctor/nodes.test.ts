@@ -62,8 +62,9 @@ describe("a node that is off", () => {
     const [readiness] = cluster.named("pods", "proxy-0").status.conditions;
     Object.assign(readiness, { status: "False", reason: "ReadinessGatesNotReady" });
 
+    // The pod gets no requests, so it is reported, but its node isn't.
     for (const forbidden of [[], ["nodes"]])
-      expect((await cluster.examine({ forbidden })).codes).toEqual([]);
+      expect((await cluster.examine({ forbidden })).codes).toEqual(["unknown-failure"]);
   });
 });
 

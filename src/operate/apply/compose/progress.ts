@@ -1,10 +1,15 @@
 /** Tells which services are ready, and why the others wait. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { formatBytes } from "../../../compiler/model/quantity.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
+import {
+  type Crash,
+  conditionOf,
+  describeCrash,
+  describeFault,
+  isCrash,
+} from "../../cluster/condition.ts";
 import type { EngineContainer } from "../../cluster/docker/project.ts";
-import { killedCode } from "../../cluster/system.ts";
 import type { Cause, Progress } from "../installer.ts";
 import { isStore } from "./leftovers.ts";
 
@@ -27,8 +32,9 @@ export function isStarted(
   return started.length >= count;
 }
 
-function isWell({ state, health = "healthy" }: EngineContainer): boolean {
-  return state !== "restarting" && health === "healthy";
+/** `isStarted` decides whether a container may have exited. */
+function isWell(container: EngineContainer, now: number): boolean {
+  return container.state === "exited" || conditionOf(container, false, now).state === "ready";
 }
 
 export class Watch {
@@ -36,7 +42,7 @@ export class Watch {
   readonly #earlier: readonly EngineContainer[];
   readonly #readLog: (container: EngineContainer) => Promise<readonly string[]>;
   /** By ID: why a container last ended. The engine forgets that at each restart. */
-  readonly #ends = new Map<string, string>();
+  readonly #ends = new Map<string, Crash>();
   /** By ID: since when a container fails although all that it needs is ready. */
   readonly #failures = new Map<string, { readonly since: number; readonly restarts: number }>();
   /** The IDs of containers that were seen to end without an error. */
@@ -66,7 +72,8 @@ export class Watch {
       select(name).some(({ raw, state }) => state === "running" && this.#finished.has(raw.Id));
     const isReady = (service: Workload): boolean =>
       isRepeatedTask(service) ||
-      (isStarted(service, containers) && select(service.name).every(isWell));
+      (isStarted(service, containers) &&
+        select(service.name).every((container) => isWell(container, now)));
     const unready = this.#services.filter((service) => !isReady(service));
     const waiting = unready.map(({ name }) => name);
 
@@ -107,41 +114,40 @@ export class Watch {
     isBlocked: boolean,
     now: number,
   ): Omit<Cause, "component"> | undefined {
-    const { raw, state, error, health, restarts, exitCode, restartPolicy } = container;
+    const { raw, state, restarts, exitCode, restartPolicy } = container;
+    const { fault, state: condition } = conditionOf(container, false, now);
     const readLog = (): Promise<readonly string[]> => this.#readLog(container);
-    if (error !== undefined) return { reason: error, isPermanent: state !== "restarting" };
-    if (state === "paused") return { reason: "its container is paused", isPermanent: true };
+    if (fault?.kind === "refused-start")
+      return { reason: fault.detail, fault, isPermanent: state !== "restarting" };
+    if (fault?.kind === "paused")
+      return { reason: "its container is paused", fault, isPermanent: true };
 
     // With a restart policy, `exited` means that Compose has stopped the container, and will start it again.
-    if (state === "exited")
+    if (state === "exited") {
+      const crash = describeCrash(container, now);
       return exitCode && restartPolicy === "no"
-        ? { reason: describeEnd(container), readLog }
+        ? { reason: describeFault(crash), fault: crash, readLog }
         : undefined;
-    if (state === "restarting") this.#ends.set(raw.Id, describeEnd(container));
-    if (isWell(container) || isBlocked) this.#failures.delete(raw.Id);
-    if (isWell(container)) return undefined;
-    if (restarts === 0 && state === "running")
-      return health === "unhealthy"
-        ? { reason: "its health check is failing", readLog }
-        : undefined;
+    }
+
+    if (!isCrash(fault) || isBlocked) this.#failures.delete(raw.Id);
+    if (fault?.kind === "unready") return { reason: "its health check is failing", fault, readLog };
+    if (!isCrash(fault)) return undefined;
+
+    if (state === "restarting") this.#ends.set(raw.Id, fault);
+    const { kind, exitCode: lastCode } = this.#ends.get(raw.Id) ?? fault;
+    const crash = { ...fault, kind, exitCode: lastCode };
 
     const failure = this.#failures.get(raw.Id) ?? { since: now, restarts };
     this.#failures.set(raw.Id, failure);
     const isPermanent =
       now - failure.since >= crashLoop.seconds && restarts - failure.restarts >= crashLoop.restarts;
     return {
-      reason: this.#ends.get(raw.Id) ?? "crashed and is restarting",
+      reason: describeFault(crash),
+      fault: crash,
       readLog,
-      isFirstCrash: restarts <= 1 && health !== "unhealthy",
+      isFirstCrash: crash.exits === 1 && condition !== "failing",
       isPermanent,
     };
   }
-}
-
-function describeEnd({ exitCode, wasOutOfMemory, memoryLimit }: EngineContainer): string {
-  const limit = memoryLimit === undefined ? "" : ` (memory limit: ${formatBytes(memoryLimit)})`;
-  if (wasOutOfMemory) return `ran out of memory${limit}`;
-  return exitCode === killedCode
-    ? `was killed, probably because it ran out of memory${limit}`
-    : `exited with code ${exitCode}`;
 }

@@ -5,11 +5,10 @@
  */
 
 import { checksumLabel, configName, variableName } from "../../../../targets/compose/names.ts";
-import { isSameFamily } from "../../../compiler/catalog/products.ts";
-import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
 import { type Fields, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
+import { hasLostContainer } from "../../cluster/docker/lost-containers.ts";
 import { type Network, projectLabel } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,
@@ -65,39 +64,6 @@ export function writeRunningFile(
     networks,
     volumes: declareVolumes(project, running, inventory),
   };
-}
-
-/** Whether a service without a container counts as installed. A lost store would otherwise count as external. */
-function hasLostContainer(
-  service: Workload,
-  view: View,
-  containers: readonly EngineContainer[],
-): boolean {
-  const siblings = containers.filter((container) =>
-    isSameFamily(identityOf(container).product, service.product),
-  );
-  const hasMilvus = containers.some((container) => identityOf(container).role === "milvus");
-  if (service.product === "milvus") return !hasMilvus;
-  if (!view.stores.some(({ workloads }) => workloads.includes(service.name))) return false;
-  const isRenamed = siblings.some(
-    (container) =>
-      isSameFamily(identityOf(container).component, service.component) &&
-      !view.workloads.some(({ name }) => name === container.service),
-  );
-  if (isRenamed) return false;
-  // Bookies register themselves, so no other container names them.
-  if (service.component === "pulsar-bookie") return siblings.length > 0 || !hasMilvus;
-  if (!hasMilvus && siblings.length === 0) return true;
-
-  const hosts =
-    siblings.length === 0
-      ? service.hosts
-      : service.hosts.filter((host) => host.startsWith(service.name));
-  const words = containers
-    .flatMap(({ command, variables }) => [...command, ...Object.values(variables)])
-    .flatMap(expandRanges)
-    .flatMap((text) => text.split(/[^\w.-]+/));
-  return [service.name, ...hosts].some((host) => words.includes(host));
 }
 
 /** Returns the top-level `networks`, with those that only the containers have, and the key of each by its name. */

@@ -1,5 +1,6 @@
 /** The procedure of `milvusc stop` and `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
+import { listed } from "../../../base/text/lists.ts";
 import { nameCluster } from "../../../review/changes/headings.ts";
 import { adviseCommand } from "../../cluster/advice.ts";
 import { Failure } from "../../cluster/tools.ts";
@@ -34,6 +35,8 @@ export async function stopCluster(session: Session, command: StopCommand): Promi
 
   const plan = await withKeptCopies(session, await readDestruction(session));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
+
+  await requireNoOrphans(session);
 
   const heading =
     plan.steps.length > 0
@@ -91,7 +94,29 @@ async function remove(
       ...remaining,
       `Run \`milvusc ${command}\` again.`,
     ]);
+  await requireNoOrphans(session);
   return dataDeletions;
+}
+
+/** The steps only remove workloads, so a pod that has lost its own would go on running, perhaps without its stores. */
+async function requireNoOrphans({ cluster, built }: Session): Promise<void> {
+  if (cluster.kind === "project") return;
+
+  const { findComponents } = await import("../../cluster/kubernetes/components.ts");
+  const objects = await cluster.list("deployments,statefulsets,pods");
+  const names = findComponents(objects, cluster, built.view)
+    .workloads.filter(
+      ({ isOrphan, replicas }) => isOrphan && !replicas.every((pod) => pod.isLeaving),
+    )
+    .map(({ name }) => name);
+  if (names.length === 0) return;
+
+  throw new Failure(
+    `these pods are running without a StatefulSet or Deployment: ${listed(names)}`,
+    [
+      "Run `milvusc apply` to create the missing workloads, which will adopt the pods. Then run this command again.",
+    ],
+  );
 }
 
 function printDataDeletions(

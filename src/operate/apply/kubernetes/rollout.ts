@@ -8,17 +8,11 @@ import {
   isWorkload,
   type KubeObject,
 } from "../../cluster/kubernetes/objects.ts";
+import { hasEnded } from "../../cluster/kubernetes/pods.ts";
 import type { Progress } from "../installer.ts";
 import { identify, type Step } from "../steps/step.ts";
 import { findCauses } from "./checks/causes.ts";
-import {
-  hasEnded,
-  isBroken,
-  isReady,
-  isTerminating,
-  listContainers,
-  selectPods,
-} from "./checks/pods.ts";
+import { isBroken, isReady, isTerminating, listContainers, selectPods } from "./checks/pods.ts";
 import { hasOldLogin } from "./store-login.ts";
 import { describeUnreadyNodes, findStrandedPods, readSuspectNodes } from "./unready-nodes.ts";
 
@@ -170,11 +164,12 @@ function findStuckPod(
   if (pods.some(isTerminating)) return undefined;
 
   const outdated = pods.filter((pod) => revisionOf(pod) !== updateRevision && !isReady(pod));
-  if (areStoresEmpty || outdated.some(isBroken)) return outdated.find(isBroken) ?? outdated[0];
+  const broken = outdated.find((pod) => isBroken(pod, now));
+  if (areStoresEmpty || broken) return broken ?? outdated[0];
 
   // A member that runs may only lack its peers. It must not follow them into a template that fails.
   const isSettled = (pod: KubeObject): boolean =>
-    isReady(pod) || (!isBroken(pod) && isLongUnready(pod, now));
+    isReady(pod) || (!isBroken(pod, now) && isLongUnready(pod, now));
   if (!pods.filter((pod) => revisionOf(pod) === updateRevision).every(isSettled)) return undefined;
 
   // A pod with neither revision comes from an edit that was never rolled out.

@@ -8,8 +8,9 @@ import {
   selectedNodeKey,
 } from "../../cluster/kubernetes/nodes.ts";
 import { conditionOf, type KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { hasEnded } from "../../cluster/kubernetes/pods.ts";
 import { Failure } from "../../cluster/tools.ts";
-import { hasEnded, isReady } from "./checks/pods.ts";
+import { isReady } from "./checks/pods.ts";
 
 export function parseNodes(live: readonly KubeObject[]): readonly Node[] {
   return live

@@ -45,6 +45,8 @@ const workload = z.object({
   product: optionalText,
   image: optionalText,
   isInstalled: z.optional(z.boolean()),
+  /** Set if there are several. Releases before 0.20 did not write it. */
+  replicas: z.optional(z.number()),
   variables: textsByName,
   claims: z.array(claim),
 });

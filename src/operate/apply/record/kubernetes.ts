@@ -3,8 +3,8 @@ import * as z from "zod/mini";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
-import { instanceOf } from "../../cluster/kubernetes/pods.ts";
-import { hasEnded, isReady } from "../kubernetes/checks/pods.ts";
+import { hasEnded, selectClaims } from "../../cluster/kubernetes/pods.ts";
+import { isReady } from "../kubernetes/checks/pods.ts";
 import { type DataRecord, parseRecord, printRecord, requireRecord } from "./format.ts";
 import {
   type ImageTag,
@@ -102,27 +102,6 @@ function readTag(object: KubeObject): readonly ImageTag[] {
       title: `the version label on ${titleOf(object)}`,
     },
   ];
-}
-
-/**
- * Returns the PVCs that pods would mount for this name. That is no proof that they are ours to delete. But the PVC
- * `milvus-2` of another release must not keep a record valid.
- */
-function selectClaims(
-  claims: readonly KubeObject[],
-  source: string,
-  instance: string,
-): readonly KubeObject[] {
-  const named = claims.filter(({ metadata }) => metadata.name === source);
-  if (named.length > 0) return named;
-
-  // The operator installs each store as a release of its own.
-  const releases = ["", "-etcd", "-minio", "-kafka", "-pulsar"].map((end) => instance + end);
-  return claims.filter(
-    (claim) =>
-      claim.metadata.name.replace(/-\d+$/, "") === source &&
-      releases.includes(instanceOf(claim) ?? instance),
-  );
 }
 
 function toLocation({ metadata: { name, uid }, spec }: KubeObject): Location {

@@ -93,13 +93,14 @@ function summarizeStore(
 }
 
 function summarizeWorkload(workload: Workload): WorkloadSummary {
-  const { name, component, product, image, isInstalled, mounts } = workload;
+  const { name, component, product, image, isInstalled, count, mounts } = workload;
   return {
     name,
     component,
     product,
     image: image && currentText(image),
     isInstalled,
+    replicas: count > 1 ? count : undefined,
     variables: summarizeValues([...storeVariables, "MINIO_KMS_SECRET_KEY"], (variable) =>
       valueIn(workload, variable),
     ),

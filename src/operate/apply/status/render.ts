@@ -2,7 +2,10 @@
 
 import { type PrettyStyle, paint, type Tone } from "../../../base/diagnostics/render/style.ts";
 import { oneLine } from "../../../base/text/lines.ts";
+import { counted, listed } from "../../../base/text/lists.ts";
 import { adviseCommand, type Selection } from "../../cluster/advice.ts";
+import type { Component, Problem } from "../../cluster/components.ts";
+import { describeFault, isCrash, shorten } from "../../cluster/condition.ts";
 import { describeRevision } from "../record/revision.ts";
 import type { State, Status } from "./status.ts";
 
@@ -10,7 +13,7 @@ const headlines: Readonly<Record<State, readonly [text: string, tone: Tone]>> = 
   running: ["is running", "fix"],
   starting: ["is starting", "warning"],
   unhealthy: ["is unhealthy", "error"],
-  stopped: ["is stopped, and its data is kept", "strong"],
+  stopped: ["is stopped", "strong"],
   "not-installed": ["is not installed", "strong"],
 };
 
@@ -22,8 +25,9 @@ export function renderStatus(status: Status, selection: Selection, style: Pretty
   const command: Advise = (name, ...words) => `\`${adviseCommand(selection, name, ...words)}\``;
 
   const paragraphs = [
-    [`Cluster "${status.cluster}" ${paint(style, tone, text)}.`],
+    [`Cluster "${status.cluster}" ${paint(style, tone, text + describeData(status))}.`],
     alignColumns(listComponentRows(status)),
+    listProblemLines(status).map(oneLine),
     alignColumns(listFacts(status)),
     advise(status, command),
   ];
@@ -31,6 +35,53 @@ export function renderStatus(status: Status, selection: Selection, style: Pretty
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join("\n"))
     .join("\n\n")}\n`;
+}
+
+function describeData({ data }: Status): string {
+  if (data?.state === "kept") return ", and its data is kept";
+  return data?.state === "incomplete" ? ", and some or all of its data is missing" : "";
+}
+
+const mostProblems = 8;
+
+function listProblemLines(status: Status): readonly string[] {
+  const { data } = status;
+  if (data?.state === "incomplete")
+    return [`These volumes or folders don't exist: ${listed(data.missing)}.`];
+
+  const lines = status.components
+    .flatMap((part) => selectProblems(part, status))
+    .map(describeProblem);
+  return lines.length > mostProblems + 1
+    ? [
+        ...lines.slice(0, mostProblems),
+        `${lines.length - mostProblems} more replicas have problems.`,
+      ]
+    : lines;
+}
+
+/** Every container of a stopped cluster is stopped, and each rollout has pods that are on their way out. */
+function selectProblems({ problems, replicas }: Component, { state }: Status): readonly Problem[] {
+  if (state === "stopped") return [];
+  return problems.filter(({ kind }) => kind !== "leaving" || replicas === 0);
+}
+
+function describeProblem(problem: Problem): string {
+  const { name } = problem;
+  switch (problem.kind) {
+    case "fault":
+      return `${name} ${describeFault(problem.fault)}`.replace(/\.?$/, ".");
+    case "recovered":
+      return `${name} ${describeFault(problem.fault)}, and was restarted.`;
+    case "orphan":
+      return `${name} has lost its StatefulSet or Deployment, so nothing would replace it.`;
+    case "leaving":
+      return `${name} is still stopping.`;
+    case "missing": {
+      const reason = problem.detail === undefined ? "" : `: ${shorten(problem.detail)}`;
+      return `${name} is missing ${counted(problem.count, "replica")}${reason}.`;
+    }
+  }
 }
 
 function listComponentRows({ components, missing }: Status): readonly (readonly string[])[] {
@@ -61,11 +112,14 @@ function listFacts(status: Status): readonly (readonly string[])[] {
   ];
 }
 
-function advise({ state, components }: Status, command: Advise): readonly string[] {
-  const failing = components.find((component) => component.state === "failing");
+function advise({ state, components, data }: Status, command: Advise): readonly string[] {
+  const problems = components.flatMap((component) => component.problems);
+  const failing = components.find((component) => component.problems.some(hasLog));
   switch (state) {
     case "running":
-      return [];
+      return problems.some(({ kind }) => kind === "orphan")
+        ? [`To create the missing workloads, which will adopt the pods, run ${command("apply")}.`]
+        : [];
     case "starting":
       return [`If it stays like this, run ${command("doctor")} to find out why.`];
     case "unhealthy":
@@ -74,10 +128,16 @@ function advise({ state, components }: Status, command: Advise): readonly string
         ...(failing ? [`To read the log, run ${command("logs", failing.name)}.`] : []),
       ];
     case "stopped":
-      return [`To start it again, run ${command("apply")}.`];
+      return data?.state === "incomplete"
+        ? ["Restore the missing data before you start it again. See `milvusc explain backups`."]
+        : [`To start it again, run ${command("apply")}.`];
     case "not-installed":
       return [`To install it, run ${command("apply")}.`];
   }
+}
+
+function hasLog(problem: Problem): boolean {
+  return problem.kind === "fault" && (isCrash(problem.fault) || problem.fault.kind === "unready");
 }
 
 function alignColumns(table: readonly (readonly string[])[]): readonly string[] {
@@ -101,16 +161,14 @@ export function renderJsonStatus(status: Status): string {
 
 function toStatusJson(status: Status) {
   const { cluster, target, subject, state, missing, address, otherFolder, lastApply } = status;
-  const components = status.components.map(
-    ({ name, state, ready, replicas, versions, restarts }) => ({
-      name,
-      state,
-      ready,
-      replicas,
-      versions,
-      restarts,
-    }),
-  );
+  const components = status.components.map((component) => {
+    const { name, state, ready, replicas, versions, restarts } = component;
+    const problems = selectProblems(component, status).map((problem) => ({
+      code: "fault" in problem ? problem.fault.kind : problem.kind,
+      message: describeProblem(problem),
+    }));
+    return { name, state, ready, replicas, versions, restarts, problems };
+  });
   return {
     cluster,
     target,
@@ -118,6 +176,7 @@ function toStatusJson(status: Status) {
     state,
     components,
     missing,
+    data: status.data ?? null,
     address: address ?? null,
     startedFrom: otherFolder,
     lastApply: lastApply

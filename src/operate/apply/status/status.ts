@@ -1,7 +1,8 @@
 /** Decides the state that `milvusc status` reports. It asks only Docker or Kubernetes, and never Milvus itself. */
 
 import type { ClusterView } from "../../../review/changes/pair.ts";
-import type { Component, Running } from "../../cluster/components.ts";
+import { type Component, listComponents, type Running } from "../../cluster/components.ts";
+import { startSeconds } from "../../cluster/condition.ts";
 import type { PodSecrets } from "../../cluster/kubernetes/secrets.ts";
 import { isStore } from "../../cluster/system.ts";
 import type { Installer } from "../installer.ts";
@@ -30,24 +31,38 @@ export interface Status {
   readonly components: readonly Component[];
   /** The components that were applied, and have neither a container nor a workload now. */
   readonly missing: readonly string[];
+  /** Only of a stopped cluster. */
+  readonly data: Data | undefined;
   readonly address: string | undefined;
   readonly otherFolder: string | undefined;
   readonly lastApply: (Revision & { readonly isFinished: boolean }) | undefined;
 }
 
+/** What has become of the disks of a cluster that doesn't run. */
+export interface Data {
+  /** `unknown`: the cluster has no disks of its own, or they can't all be seen from here. */
+  readonly state: "kept" | "incomplete" | "unknown";
+  /** The volumes, folders and PVCs that don't exist. */
+  readonly missing: readonly string[];
+}
+
 /** Returns the state of the cluster, and changes nothing. */
 export async function readStatus(cluster: Inspected): Promise<Status> {
   const [running, saved] = await Promise.all([cluster.readComponents(), cluster.records.read()]);
-  const components = running.components.filter(
+  const deployed = countDeployed(cluster.view, saved);
+  const components = listComponents(running, deployed).filter(
     ({ role, state }) => role !== "task" || state === "failing" || state === "stopped",
   );
 
   const essential = components.filter((part) => part.role === "milvus" || isStore(part));
-  const isDown = essential.every(({ state }) => state === "stopped");
-  const missing = isDown ? [] : listMissing(cluster, saved, components);
-  const state = isDown
-    ? await chooseIdleState(cluster, essential)
-    : chooseActiveState(components, missing);
+  const isDown = essential.every(
+    ({ state, problems }) =>
+      state === "stopped" && !problems.some(({ kind }) => kind === "leaving"),
+  );
+  const absent = isDown ? [] : listMissing(deployed, components);
+  const { state, data } = isDown
+    ? await chooseIdleState(cluster, running, essential)
+    : { state: chooseActiveState(cluster.view, running, components, absent), data: undefined };
 
   const applied = state === "not-installed" ? undefined : saved?.applied;
   return {
@@ -56,54 +71,104 @@ export async function readStatus(cluster: Inspected): Promise<Status> {
     subject: cluster.subject,
     state,
     components,
-    missing,
+    missing: state === "starting" ? [] : absent,
+    data,
     address: running.address,
     otherFolder: running.otherFolder,
     lastApply: applied && { ...applied, isFinished: applied.time === saved?.succeeded?.time },
   };
 }
 
-function chooseActiveState(components: readonly Component[], missing: readonly string[]): State {
+function chooseActiveState(
+  view: ClusterView,
+  running: Running,
+  components: readonly Component[],
+  missing: readonly string[],
+): State {
   // A role may be scaled to zero on purpose, but a cluster needs at least one.
   const wanted = components.filter(({ replicas }) => replicas > 0);
-  const isBroken = ({ state }: Component): boolean => state === "failing" || state === "stopped";
-  const hasMilvus = wanted.some(({ role }) => role === "milvus");
-  if (!hasMilvus || missing.length > 0 || wanted.some(isBroken)) return "unhealthy";
+  if (wanted.some(({ state }) => state === "failing" || state === "stopped")) return "unhealthy";
 
+  if (!wanted.some(({ role }) => role === "milvus"))
+    return view.target === "operator" && areStoresStarting(running, wanted)
+      ? "starting"
+      : "unhealthy";
+  if (missing.length > 0) return "unhealthy";
   return wanted.every(({ state }) => state === "ready") ? "running" : "starting";
+}
+
+/** The operator creates Milvus at its first look after all stores have become ready. */
+function areStoresStarting({ at }: Running, components: readonly Component[]): boolean {
+  return components
+    .filter(isStore)
+    .some(
+      ({ state, containers }) =>
+        state === "starting" || containers.some(({ readyAt = 0 }) => at - readyAt < startSeconds),
+    );
 }
 
 /** `docker compose down` and `helm uninstall` leave no saved state, so the disks count too. */
 async function chooseIdleState(
-  { view, records }: Inspected,
+  { view, records, tools }: Inspected,
+  running: Running,
   stopped: readonly Component[],
-): Promise<State> {
-  if (stopped.some(({ role }) => role === "milvus")) return "stopped";
+): Promise<{ readonly state: State; readonly data?: Data }> {
+  const hasMilvus = stopped.some(({ role }) => role === "milvus");
+  const [survey, requestedAt] = await Promise.all([
+    records.survey(),
+    hasMilvus ? undefined : running.findResourceTime?.(),
+  ]);
+  // The operator has yet to install anything.
+  if (requestedAt !== undefined)
+    return { state: running.at - requestedAt < startSeconds ? "starting" : "unhealthy" };
 
-  const survey = await records.survey();
-  const disks = listDisks(summarizeView(view, survey.resolveFolder));
-  const hasData =
-    findValidRecord(survey) !== undefined || disks.some((disk) => survey.find(disk)?.length);
-  return hasData ? "stopped" : "not-installed";
+  const record = findValidRecord(survey);
+  const disks = listDisks(record?.cluster ?? summarizeView(view, survey.resolveFolder));
+  const findings = disks.map((disk) => ({ disk, found: survey.find(disk) }));
+  if (!hasMilvus && record === undefined && !findings.some(({ found }) => found?.length))
+    return { state: "not-installed" };
+
+  // A folder without files proves nothing, because an object store has none until Milvus first flushes.
+  const { machine } = tools.environment;
+  const missing = findings
+    .filter(({ found }) => found?.length === 0)
+    .map(({ disk }) => ({ ...disk, folder: disk.kind === "folder" ? disk.source : disk.folder }))
+    .filter(({ folder }) => folder === undefined || machine.statusOf(folder) === null);
+  const names = [...new Set(missing.map(({ folder, source }) => folder ?? source))];
+  const isSeen = disks.length > 0 && findings.every(({ found }) => found?.length);
+  const state = names.length > 0 ? "incomplete" : isSeen ? "kept" : "unknown";
+  return { state: "stopped", data: { state, missing: names } };
 }
 
-/** A component that only the cluster file has is a change that was not applied yet, and no problem. */
-function listMissing(
-  { view }: Inspected,
+/**
+ * Returns how many replicas each role and each store was deployed with. What only the cluster file has is a change that
+ * wasn't applied yet, and what only the saved state has may have been removed with other tools.
+ */
+function countDeployed(
+  view: ClusterView,
   saved: DataRecord | undefined,
+): ReadonlyMap<string, number> {
+  const holders = view.stores.flatMap(({ workloads }) => workloads);
+  const counts = new Map<string, number>();
+  for (const { name, component, product, count, isTask } of view.workloads) {
+    if (isTask || !(product === "milvus" || holders.includes(name))) continue;
+
+    const applied = saved?.cluster.workloads.find((workload) => workload.name === name);
+    const limit = saved === undefined ? count : applied ? (applied.replicas ?? 1) : 0;
+    counts.set(component, (counts.get(component) ?? 0) + Math.min(count, limit));
+  }
+  return counts;
+}
+
+/** Returns the deployed components of which nothing is left. */
+function listMissing(
+  deployed: ReadonlyMap<string, number>,
   present: readonly Component[],
 ): readonly string[] {
-  const holders = view.stores.flatMap(({ workloads }) => workloads);
-  const wasApplied = (name: string): boolean =>
-    saved?.cluster.workloads.some((workload) => workload.name === name) ?? true;
-
   const has = (name: string): boolean => present.some((component) => component.name === name);
-  const names = view.workloads
-    .filter(({ name, count, isTask }) => count > 0 && !isTask && wasApplied(name))
-    .filter(({ name, product }) => product === "milvus" || holders.includes(name))
-    .flatMap(({ component }) =>
-      component === "pulsar" && partsOfPulsar.some(has) ? partsOfPulsar : component,
-    );
+  const names = [...deployed]
+    .filter(([, count]) => count > 0)
+    .flatMap(([name]) => (name === "pulsar" && partsOfPulsar.some(has) ? partsOfPulsar : name));
   return [...new Set(names)].filter((name) => !has(name));
 }
 

@@ -1,7 +1,7 @@
 /** Reads the containers of a Compose project for `status` and `logs`. */
 
 import { addressOf } from "../address.ts";
-import { listComponents, type Running, type Workload } from "../components.ts";
+import { type Running, toReplica, type Workload } from "../components.ts";
 import type { Container } from "../observations/observations.ts";
 import { identityOf, systemOf } from "../system.ts";
 import { containerOf } from "./containers.ts";
@@ -33,18 +33,18 @@ export function findProjectComponents(project: Project, listed: readonly Inspect
 
   const services = Map.groupBy(containers, ({ service }) => service);
   return {
-    components: listComponents([...services.values()].flatMap(toWorkload), now),
+    workloads: [...services.values()].flatMap((replicas) => toWorkload(replicas, now)),
+    at: now,
     address: addressOf(system),
     otherFolder: isOwnFolder ? undefined : origin,
     listLogCommands: (chosen, options) => listLogCommands(project, containers, chosen, options),
   };
 }
 
-function toWorkload(containers: readonly Container[]): readonly Workload[] {
+function toWorkload(containers: readonly Container[], now: number): readonly Workload[] {
   return containers.slice(0, 1).map((first) => ({
     ...identityOf(first),
-    replicas: containers.length,
-    containers,
-    images: containers.map(({ image }) => image),
+    name: first.service,
+    replicas: containers.map((container) => toReplica(container, now)),
   }));
 }

@@ -99,7 +99,8 @@ export function containerOf(raw: Inspected, image?: Config): Container {
     endedAt: timeOf(status.FinishedAt),
     exitCode: hasEnded ? status.ExitCode : undefined,
     wasStoppedByUser: (hasEnded && status.StoppedByUser) || undefined,
-    wasOutOfMemory: (hasEnded && status.OOMKilled) || undefined,
+    // Some releases of Docker keep the flag while the restarted container runs.
+    wasOutOfMemory: ((hasEnded || Boolean(raw.RestartCount)) && status.OOMKilled) || undefined,
   };
 }
 

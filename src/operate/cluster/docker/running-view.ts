@@ -14,6 +14,7 @@ import { reader } from "../../../review/readers/compose/reader.ts";
 import { environmentOf } from "../files.ts";
 import type { Container, Observations } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";
+import { hasLostContainer } from "./lost-containers.ts";
 import { finalName } from "./project.ts";
 
 type Fields = Record<string, unknown>;
@@ -50,10 +51,16 @@ export function runningView(
     one.isTask === true ||
     one.count === 0 ||
     (!file?.workloads.includes(one) && (one.product ?? "milvus") === "milvus");
+  // A store whose container was removed still has that member, and the member's volume.
+  const isLostMember = (one: Workload): boolean =>
+    file?.stores.some(({ workloads }) => workloads.includes(one.name)) === true &&
+    one.product !== "milvus" &&
+    hasLostContainer(one, file, seen.containers ?? []);
   const services = new Map<string, unknown>();
   for (const name of new Set([...written.map((one) => one.name), ...byService.keys()])) {
     const [workload, all] = [written.find((one) => one.name === name), byService.get(name)];
-    if (workload && isAssumed(workload)) services.set(name, workload.node?.value);
+    const isLost = workload !== undefined && all === undefined && isLostMember(workload);
+    if (workload && (isAssumed(workload) || isLost)) services.set(name, workload.node?.value);
     else if (all) services.set(name, serviceOf(all, workload, parts));
   }
   const document = {

@@ -46,6 +46,9 @@ const container = z.object({
   resources: section({ limits: section({ memory: text, "ephemeral-storage": text }) }),
   securityContext,
   readinessProbe: maybe(z.unknown()),
+  startupProbe: z.nullish(
+    z.object({ initialDelaySeconds: number, periodSeconds: number, failureThreshold: number }),
+  ),
   restartPolicy: text,
 });
 
@@ -162,7 +165,7 @@ export const kinds = {
     kind: text,
     metadata,
     spec: section({ replicas: number, template: section({ spec: maybe(podSpec) }) }),
-    status: section({ readyReplicas: number }),
+    status: section({ readyReplicas: number, conditions }),
   }),
   budget: z.object({
     metadata,

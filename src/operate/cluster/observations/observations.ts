@@ -133,7 +133,24 @@ const Container = z.object({
   /** The Compose service, or the Deployment or StatefulSet. */
   service: text,
   /** On Kubernetes: the container's name in its pod, and what owns the pod. */
-  pod: maybe(z.object({ container: text, owner: text, isInit: flag, place: maybe(PodPlace) })),
+  pod: maybe(
+    z.object({
+      container: text,
+      owner: text,
+      isInit: flag,
+      place: maybe(PodPlace),
+      /** Set while the pod's condition `Ready` isn't true. */
+      unreadySince: maybe(number),
+      /** The container runs, and has yet to pass its startup probe. */
+      isInStartup: flag,
+      /** The kubelet no longer reports, so the state of the container is out of date. */
+      hasLostNode: flag,
+      /** Kubernetes won't start any of the pod's containers again. */
+      hasEnded: flag,
+      /** Of a pod that is being deleted: when its grace period ends. */
+      deletedAt: maybe(number),
+    }),
+  ),
   project: maybe(text),
   /** The folder from which Compose started it. */
   folder: maybe(text),
@@ -305,6 +322,8 @@ const Objects = z.object({
   isOfHelm: flag,
   /** The cluster has no pods and wants none, but its PVCs still exist. */
   isStopped: flag,
+  /** Of such a cluster: the PVCs of its stores that don't exist, without the numbers of their pods. */
+  missingClaims: maybe(texts),
   unreadyNodes: maybe(z.array(UnreadyNode)),
   /** The pods of Milvus that are being deleted, and still run. They are not among `containers`. */
   stopping: maybe(texts),

@@ -4,8 +4,9 @@ import type { ClientErrorKind } from "../../../compiler/catalog/clients/errors.t
 import { findClientError, rankOf } from "../../../compiler/catalog/clients/match.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import type { Dial } from "../../../compiler/rules/applications/dials.ts";
+import { startSeconds } from "../../cluster/condition.ts";
 import type { Container, LogEntry } from "../../cluster/observations/observations.ts";
-import { type System, startSeconds } from "../../cluster/system.ts";
+import type { System } from "../../cluster/system.ts";
 import { findDial } from "./log.ts";
 import { listFronts } from "./sides.ts";
 

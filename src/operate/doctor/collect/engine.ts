@@ -6,6 +6,7 @@ import { textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { engineCommands } from "../../cluster/commands.ts";
+import { killedCode } from "../../cluster/condition.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { readToEnd, timeOfLine } from "../../cluster/docker/damaged-log.ts";
 import type { FoundProject } from "../../cluster/docker/find.ts";
@@ -31,13 +32,7 @@ import { procedureOnEngine } from "../../cluster/procedures.ts";
 import { type RootPassword, readRootPassword } from "../../cluster/root-password.ts";
 import { limits, type Session } from "../../cluster/session.ts";
 import { settingIn } from "../../cluster/settings.ts";
-import {
-  identityOf,
-  isBalancer,
-  killedCode,
-  servesClients,
-  systemOf,
-} from "../../cluster/system.ts";
+import { identityOf, isBalancer, servesClients, systemOf } from "../../cluster/system.ts";
 import type { LogChoice } from "../diagnosis.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import {

@@ -1,6 +1,7 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 
 import type * as z from "zod/mini";
+import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { kubernetesCommands } from "../../cluster/commands.ts";
 import type { Exec } from "../../cluster/inside/fetch.ts";
@@ -16,11 +17,14 @@ import { nameUnreadyNodes, selectedNodeKey } from "../../cluster/kubernetes/node
 import { kubeObject } from "../../cluster/kubernetes/objects.ts";
 import {
   containersOf,
+  hasEnded,
   hasOnlyData,
   instanceNameOf,
   instanceOf,
+  isHistory,
   isStoppingMilvus,
   milvusRoleOf,
+  selectClaims,
 } from "../../cluster/kubernetes/pods.ts";
 import { oneOrList } from "../../cluster/kubernetes/reader.ts";
 import { routesOf, serviceAt, writtenFirst } from "../../cluster/kubernetes/services.ts";
@@ -107,12 +111,17 @@ export async function observeKubernetes(
     spec: spec?.template?.spec ?? {},
   });
   const isOurs = selectMembers([...(allPods ?? []), ...allWorkloads.map(asPod)], release, files);
-  const clusterPods = (allPods ?? []).filter(isOurs);
+  // `evicted-pod` still has something to say about a pod that was replaced.
+  const clusterPods = (allPods ?? [])
+    .filter(isOurs)
+    .filter((pod) => !isHistory(pod) || pod.status?.reason === "Evicted");
   const pods = clusterPods.filter(({ metadata }) => !metadata.deletionTimestamp);
   const unreadyNodes = nameUnreadyNodes(nodes ?? [], allPods ?? []);
   const isReachable = ({ spec }: Pod): boolean =>
     !unreadyNodes.some((name) => name === spec?.nodeName);
-  const stopping = clusterPods.filter(isStoppingMilvus).filter(isReachable);
+  const stopping = clusterPods
+    .filter((pod) => (pods.length === 0 ? !hasEnded(pod) : isStoppingMilvus(pod)))
+    .filter(isReachable);
   const containers = pods
     .filter(isReachable)
     .flatMap((pod) => placedContainersOf(pod, nodes, at))
@@ -161,6 +170,7 @@ export async function observeKubernetes(
     releases: [...new Set(pods.filter(milvusRoleOf).flatMap((pod) => instanceOf(pod) ?? []))],
     isOfHelm: workloads.some((one) => milvusRoleOf(asPod(one)) && isHelms(one)) || undefined,
     isStopped: isStopped || undefined,
+    missingClaims: isStopped && view ? listMissingClaims(view, claims, instance ?? "") : undefined,
     driftedPolicies:
       policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
     unreadyNodes: unreadyNodes.flatMap(
@@ -234,7 +244,7 @@ export async function observeKubernetes(
       [name, pod?.container ?? "", words],
       options,
     );
-  const strangers = (allPods ?? []).filter((pod) => !clusterPods.includes(pod));
+  const strangers = (allPods ?? []).filter((pod) => !isOurs(pod));
   const [secrets, client, isolation, applications] = await Promise.all([
     secretsOf(pods, session),
     lookInside(containers, view, {
@@ -285,6 +295,17 @@ export async function observeKubernetes(
     client,
     session,
   };
+}
+
+function listMissingClaims(
+  { stores }: View,
+  claims: readonly Pick<Pod, "metadata">[],
+  instance: string,
+): string[] {
+  const names = stores
+    .flatMap(({ disks }) => disks)
+    .flatMap(({ kind, source }) => (kind === "claim" ? currentText(source) : []));
+  return [...new Set(names)].filter((name) => selectClaims(claims, name, instance).length === 0);
 }
 
 function placedContainersOf(

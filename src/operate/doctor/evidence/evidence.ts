@@ -2,10 +2,11 @@
 
 import { counted, listed } from "../../../base/text/lists.ts";
 import { type Signature, signatures } from "../../../compiler/catalog/signatures.ts";
+import { rememberedSeconds } from "../../cluster/components.ts";
+import { isLooping } from "../../cluster/condition.ts";
 import type { Container, LogEntry } from "../../cluster/observations/observations.ts";
 import {
   hasCrashedStore,
-  isLooping,
   isStore,
   type Member,
   quoteName,
@@ -26,8 +27,6 @@ const leadSeconds = 300;
 const freshSeconds = 60;
 /** The same, while the doctor's requests work. A fault that they do not touch is retried, and so logged again soon. */
 const freshSecondsWhileServing = 15;
-/** For how long a restart is worth a warning. */
-const rememberedSeconds = 24 * 3600;
 
 export function hasSignature(
   text: string | undefined,

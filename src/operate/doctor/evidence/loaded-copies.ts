@@ -1,9 +1,10 @@
 /** Says which collections are loaded, and whether each of their copies is whole. */
 
 import { counted, uniqueBy } from "../../../base/text/lists.ts";
+import { startSeconds } from "../../cluster/condition.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
-import { identityOf, milvusOf, type System, startSeconds } from "../../cluster/system.ts";
+import { identityOf, milvusOf, type System } from "../../cluster/system.ts";
 import { type Collections, failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import { readsOf, sampled } from "./requests.ts";
 

@@ -230,9 +230,12 @@ describe("the operator", () => {
         spec: { replicas, template: { spec: specWith(image) } },
         status: { observedGeneration: 1, replicas, updatedReplicas: replicas, readyReplicas },
       },
-      ...pods.map((state) => ({
+      ...pods.map((state, index) => ({
         kind: "Pod",
-        metadata: { ownerReferences: [{ kind: "ReplicaSet", name: `${name}-abc` }] },
+        metadata: {
+          name: `${name}-abc-${index}`,
+          ownerReferences: [{ kind: "ReplicaSet", name: `${name}-abc` }],
+        },
         spec: specWith(image),
         status: states[state],
       })),

@@ -4,26 +4,18 @@ import { uniqueBy } from "../../../../base/text/lists.ts";
 import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { describeFault, isCrash, shorten } from "../../../cluster/condition.ts";
 import { pickCrashLines, searchedLines } from "../../../cluster/crash-log.ts";
 import { kinds } from "../../../cluster/kubernetes/kinds.ts";
 import { minioIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { containersOf } from "../../../cluster/kubernetes/pods.ts";
 import { readPodSecrets } from "../../../cluster/kubernetes/secrets.ts";
+import type { Container } from "../../../cluster/observations/observations.ts";
 import { createLogHider } from "../../../doctor/redact.ts";
 import type { Cause } from "../../installer.ts";
 import { describeUnreadyNodes } from "../unready-nodes.ts";
-import {
-  type ContainerStatus,
-  isCrashing,
-  isReady,
-  isTerminating,
-  lacksImage,
-  listContainers,
-  listStatuses,
-  parsePodSpec,
-  selectPods,
-} from "./pods.ts";
+import { isReady, isTerminating, listContainers, listUnready, selectPods } from "./pods.ts";
 
 type Reason = Omit<Cause, "component">;
 
@@ -36,7 +28,6 @@ const eventReasons = [
   "ProvisioningFailed",
 ];
 const recentSeconds = 30;
-const absentImage = /InvalidImageName|ErrImageNeverPull|code = NotFound|manifest unknown/;
 
 /**
  * Returns the distinct causes of a live workload. `live` may have the namespace's events. Only a fault of one of the
@@ -92,7 +83,7 @@ function explainWorkload(namespace: Namespace, workload: KubeObject): readonly R
     return [{ reason: `the Job failed (${failed.reason})`, isPermanent: true }];
 
   const refusal = conditionOf(workload, "ReplicaFailure");
-  return refusal?.status === "True" ? [{ reason: shorten(refusal.message) }] : [];
+  return refusal?.status === "True" ? [{ reason: shorten(String(refusal.message)) }] : [];
 }
 
 function explainPod(
@@ -101,41 +92,38 @@ function explainPod(
   peers: readonly KubeObject[],
   wantedImages: readonly string[],
 ): readonly Reason[] {
-  const scheduling = conditionOf(pod, "PodScheduled");
-  if (/unbound immediate PersistentVolumeClaims/.test(String(scheduling?.message)))
-    return [{ reason: "waiting for its PVC to be bound to a volume" }];
-  if (scheduling?.status === "False")
-    return [{ reason: `can't be scheduled: ${shorten(scheduling.message)}` }];
-  if (pod.status?.reason)
-    return [{ reason: `${pod.status.reason}: ${shorten(pod.status.message)}` }];
-
-  const unready = listStatuses(pod).filter(({ ready }) => !ready);
-  return unready.flatMap((status): readonly Reason[] => {
-    const { waiting, running } = status.state ?? {};
-    const image = String(listContainers(pod).find(({ name }) => name === status.name)?.image);
-    if (lacksImage(status)) {
-      const isPermanent =
-        wantedImages.includes(image) && absentImage.test(`${waiting?.reason} ${waiting?.message}`);
+  const unready = listUnready(pod, namespace.tools.environment.machine.now());
+  return unready.flatMap(({ container, condition: { fault } }): readonly Reason[] => {
+    const name = `container "${container.pod?.container}"`;
+    if (isCrash(fault))
       return [
         {
-          reason: `can't pull image ${image}: ${shorten(waiting?.message ?? waiting?.reason)}`,
-          isPermanent,
+          reason: `${name} ${describeFault(fault)}`,
+          fault,
+          isFirstCrash: fault.exits === 1 && pod.spec?.restartPolicy !== "Never",
+          readLog: () => readCrashLog(namespace, pod, container),
         },
       ];
-    }
 
-    if (isCrashing(status)) return [explainCrash(namespace, pod, status)];
-    if (waiting?.message) return [{ reason: `${waiting.reason}: ${shorten(waiting.message)}` }];
-    if (running === undefined) return [];
+    switch (fault?.kind) {
+      case "unpullable-image": {
+        const isPermanent = fault.isAbsent && wantedImages.includes(fault.image);
+        return [{ reason: describeFault(fault), fault, isPermanent }];
+      }
+      case "unschedulable":
+      case "ended-pod":
+        return [{ reason: describeFault(fault), fault }];
+      case "refused-start":
+        return [{ reason: `${name} ${describeFault(fault)}`, fault }];
+    }
+    if (container.state !== "running") return [];
 
     const heals = listContainers(pod).some(({ env }) =>
       env.some(({ name }) => name === healVariables.service),
     );
     if (heals) return [{ reason: `${pod.metadata.name} ${explainHealing(pod, peers)}` }];
-
-    const isInit = parsePodSpec(pod).initContainers.some(({ name }) => name === status.name);
     return [
-      { reason: isInit ? `running init container "${status.name}"` : "running, but not ready yet" },
+      { reason: container.pod?.isInit ? `running init ${name}` : "running, but not ready yet" },
     ];
   });
 }
@@ -146,22 +134,6 @@ function explainHealing(pod: KubeObject, peers: readonly KubeObject[]): string {
     ? "can't join until more MinIO servers have the same image and variables. The rollout will " +
         "continue automatically"
     : "is waiting until all MinIO servers can reach each other, and will then heal its disk";
-}
-
-function explainCrash(namespace: Namespace, pod: KubeObject, status: ContainerStatus): Reason {
-  const { exitCode, reason, message } =
-    status.state?.terminated ?? status.lastState?.terminated ?? {};
-  if (reason === "StartError")
-    return { reason: `container "${status.name}" can't start: ${shorten(message)}` };
-
-  const event =
-    reason === "OOMKilled" ? "ran out of memory (OOMKilled)" : `exited with code ${exitCode}`;
-  const exits = status.restartCount + (status.state?.running ? 0 : 1);
-  return {
-    reason: `container "${status.name}" ${event}`,
-    isFirstCrash: exits === 1 && pod.spec?.restartPolicy !== "Never",
-    readLog: () => readCrashLog(namespace, pod, status),
-  };
 }
 
 function explainEvents(
@@ -184,29 +156,20 @@ function explainEvents(
       const isRecent = now - Date.parse(String(lastTimestamp)) / 1000 < recentSeconds;
       return isRelated && isRecent && eventReasons.includes(String(reason));
     })
-    .map(({ message }) => ({ reason: shorten(message) }));
-}
-
-/** Without what differs from one attempt to the next. */
-function shorten(message: unknown): string {
-  return String(message)
-    .replace(/\s+/g, " ")
-    .replace(/^.*pods "[^"]+" is forbidden/, "Kubernetes rejected its pod")
-    .replace(/^Back-off pulling image "[^"]+": ErrImagePull: | "[\da-f]{64}"/, "")
-    .replace(/\.? (?:no new claims to deallocate|preemption:).*/, "");
+    .map(({ message }) => ({ reason: shorten(String(message)) }));
 }
 
 async function readCrashLog(
   namespace: Namespace,
   pod: KubeObject,
-  { name, state }: ContainerStatus,
+  { pod: place, state }: Container,
 ): Promise<readonly string[]> {
   const read = (...options: readonly string[]): Promise<string> =>
     namespace.tools.read(
-      namespace.kubectl("logs", pod.metadata.name, `--container=${name}`, ...options),
+      namespace.kubectl("logs", pod.metadata.name, `--container=${place?.container}`, ...options),
     );
   const [log, installed] = await Promise.all([
-    read(`--tail=${searchedLines}`, ...(state?.running ? ["--previous"] : [])),
+    read(`--tail=${searchedLines}`, ...(state === "running" ? ["--previous"] : [])),
     readPodSecrets(namespace, [pod]),
   ]);
 

@@ -6,13 +6,13 @@ import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import { parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { hasEnded } from "../../../cluster/kubernetes/pods.ts";
 import { printObjects } from "../../../cluster/kubernetes/reader.ts";
 import type { Findings } from "../../installer.ts";
 import { findAccount } from "./admission.ts";
 import { type Rollout, startsPods } from "./planned-rollout.ts";
 import {
   findTemplate,
-  hasEnded,
   isReady,
   lacksImage,
   listContainers,

@@ -5,19 +5,13 @@
 
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, isObserved, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { hasEnded } from "../../../cluster/kubernetes/pods.ts";
 import type { Command } from "../../../cluster/tools.ts";
 import type { Cause, Progress } from "../../installer.ts";
 import type { Step } from "../../steps/step.ts";
 import { isLongUnready } from "../rollout.ts";
 import { type Role, selectDeployments } from "./operator-workloads.ts";
-import {
-  hasEnded,
-  isCrashing,
-  isTerminating,
-  lacksImage,
-  listStatuses,
-  selectPods,
-} from "./pods.ts";
+import { isTerminating, listUnready, selectPods } from "./pods.ts";
 
 /** Returns the step that lets the rollout of a role go on. */
 export async function freeRollout(
@@ -72,15 +66,12 @@ function hasBlockingPod(deployment: KubeObject, live: readonly KubeObject[], now
   if (!isSteady || Number(status?.readyReplicas ?? 0) >= Number(spec?.replicas)) return false;
 
   const isRefused = conditionOf(deployment, "ReplicaFailure")?.status === "True";
-  return isRefused || pods.some((pod) => hasFault(pod) || isLongUnready(pod, now));
+  return isRefused || pods.some((pod) => hasFault(pod, now) || isLongUnready(pod, now));
 }
 
 /** Each pod of a sound rollout is pending for a while, so that alone is no fault. */
-function hasFault(pod: KubeObject): boolean {
-  const isUnschedulable = conditionOf(pod, "PodScheduled")?.status === "False";
-  return (
-    isUnschedulable || listStatuses(pod).some((status) => isCrashing(status) || lacksImage(status))
-  );
+function hasFault(pod: KubeObject, now: number): boolean {
+  return listUnready(pod, now).some(({ condition }) => condition.fault !== undefined);
 }
 
 /** A ReplicaSet removes a pod that is not ready before any that is. */

@@ -7,11 +7,11 @@ import {
   type Volume,
 } from "../../../cluster/kubernetes/kinds.ts";
 import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { hasEnded } from "../../../cluster/kubernetes/pods.ts";
 import type { Rollout } from "./planned-rollout.ts";
 import {
   type Amounts,
   findTemplate,
-  hasEnded,
   isReady,
   isTerminating,
   parsePodSpec,

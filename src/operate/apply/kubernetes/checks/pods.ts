@@ -2,7 +2,12 @@
 import * as z from "zod/mini";
 import { parseQuantity } from "../../../../compiler/model/quantity.ts";
 import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
+import { toReplica } from "../../../cluster/components.ts";
+import { type Condition, isCrash, isPullFailure } from "../../../cluster/condition.ts";
+import { kinds } from "../../../cluster/kubernetes/kinds.ts";
 import { conditionOf, type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
+import { containersOf } from "../../../cluster/kubernetes/pods.ts";
+import type { Container as LiveContainer } from "../../../cluster/observations/observations.ts";
 import { Failure } from "../../../cluster/tools.ts";
 
 // A chart renders `null` for what it leaves empty.
@@ -125,26 +130,29 @@ export function isTerminating({ metadata }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
-export function hasEnded({ status }: KubeObject): boolean {
-  return status?.phase === "Succeeded" || status?.phase === "Failed";
+/** Returns the containers of a live pod that aren't ready, each with its condition. */
+export function listUnready(
+  pod: KubeObject,
+  now: number,
+): readonly { readonly container: LiveContainer; readonly condition: Condition }[] {
+  return containersOf(kinds.pod.safeParse(pod).data ?? { metadata: pod.metadata }, now)
+    .map((container) => toReplica(container, now))
+    .filter(({ condition }) => condition.state !== "ready");
 }
 
-/** Returns whether the container has exited, and has not come up since. A finished init container counts as ready. */
-export function isCrashing({ ready, started, state, lastState }: ContainerStatus): boolean {
-  const isUp = ready === true || (state?.running !== undefined && started !== false);
-  return !isUp && (state?.terminated ?? lastState?.terminated) !== undefined;
-}
-
-/** Returns whether no process of the pod serves: it has not started, or it crashes. */
-export function isBroken(pod: KubeObject): boolean {
-  return !isReady(pod) && (pod.status?.phase === "Pending" || listStatuses(pod).some(isCrashing));
+/** Returns whether no process of the pod serves: it has not started, or it has crashed and not come up since. */
+export function isBroken(pod: KubeObject, now: number): boolean {
+  const isCrashing = listUnready(pod, now).some(({ container, condition }) =>
+    container.state === "running"
+      ? isCrash(condition.fault) && container.pod?.isInStartup
+      : container.endedAt !== undefined || container.exitCode !== undefined,
+  );
+  return !isReady(pod) && (pod.status?.phase === "Pending" || isCrashing);
 }
 
 /** Returns whether the container waits because its node cannot get the image. */
 export function lacksImage({ state }: ContainerStatus): boolean {
-  return /^(?:ErrImage|ImagePull|InvalidImageName|RegistryUnavailable)/.test(
-    String(state?.waiting?.reason),
-  );
+  return isPullFailure(state?.waiting?.reason);
 }
 
 /** By keys such as `requests.memory`, in bytes, cores or pieces. */

@@ -8,13 +8,13 @@ import {
   nameResource,
   titleOf,
 } from "../../../cluster/kubernetes/objects.ts";
+import { hasEnded } from "../../../cluster/kubernetes/pods.ts";
 import type { Findings, Refusal } from "../../installer.ts";
 import { isRolledOut } from "../rollout.ts";
 import { type Rollout, startsPods } from "./planned-rollout.ts";
 import {
   findTemplate,
   formatResource,
-  hasEnded,
   parseAmount,
   parsePodSpec,
   selectPods,

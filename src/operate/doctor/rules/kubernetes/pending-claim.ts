@@ -1,8 +1,9 @@
 import { listed } from "../../../../base/text/lists.ts";
+import { patienceSeconds } from "../../../cluster/condition.ts";
 import { ago } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { eventOf, patienceSeconds } from "./queries.ts";
+import { eventOf } from "./queries.ts";
 
 export const pendingClaim = defineSystemRule({
   code: "pending-claim",

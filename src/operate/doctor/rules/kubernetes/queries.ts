@@ -2,9 +2,6 @@
 import type { Objects } from "../../../cluster/observations/observations.ts";
 import type { Member, System } from "../../../cluster/system.ts";
 
-/** How long a provisioner, an autoscaler or a controller may take before waiting for it is a fault. */
-export const patienceSeconds = 60;
-
 export function eventOf(
   { objects }: System,
   object: string,

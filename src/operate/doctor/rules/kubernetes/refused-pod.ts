@@ -1,8 +1,9 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
+import { patienceSeconds } from "../../../cluster/condition.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { eventOf, patienceSeconds } from "./queries.ts";
+import { eventOf } from "./queries.ts";
 
 /** Returns the advice for the most common events. Other events get the rule's general advice. */
 function adviseOn(event: string): { readonly why: string; readonly help: string } | undefined {

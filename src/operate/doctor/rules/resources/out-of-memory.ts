@@ -1,11 +1,6 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
-import {
-  isLooping,
-  isUnwell,
-  type Member,
-  quoteName,
-  type System,
-} from "../../../cluster/system.ts";
+import { isLooping } from "../../../cluster/condition.ts";
+import { isUnwell, type Member, quoteName, type System } from "../../../cluster/system.ts";
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";
 import { listIncomplete, recoverySeconds } from "../../evidence/loaded-copies.ts";
 import { readsOf } from "../../evidence/requests.ts";

@@ -1,6 +1,7 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { killedCode } from "../../../cluster/condition.ts";
 import type { LogEntry } from "../../../cluster/observations/observations.ts";
-import { killedCode, type Member, type System, stopText } from "../../../cluster/system.ts";
+import { type Member, type System, stopText } from "../../../cluster/system.ts";
 import { hasSignature } from "../../evidence/evidence.ts";
 import { endedWithNode } from "../../evidence/node-restarts.ts";
 import { isCancellation, isFailure } from "../../logs.ts";

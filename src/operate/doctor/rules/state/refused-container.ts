@@ -1,4 +1,3 @@
-import type { Member } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
@@ -23,11 +22,10 @@ export const refusedContainer = defineSystemRule({
   source: "docs.docker.com/engine/containers/run, exit status",
   messages: { refused: message`the container engine can't start ${"who"}` },
   check(system, report) {
-    const isHandled = ({ error = "", reason = "" }: Member): boolean =>
-      /already (?:allocated|in use)/.test(error) ||
-      /^(?:Unschedulable|Evicted|CrashLoopBackOff)$/.test(reason);
+    // `occupied-host-port` reports a port that is taken.
     const all = system.members.filter(
-      (one) => one.error && one.condition === "down" && !isHandled(one),
+      ({ fault }) =>
+        fault?.kind === "refused-start" && !/already (?:allocated|in use)/.test(fault.detail),
     );
     const [first] = all;
     if (first !== undefined)

@@ -1,11 +1,11 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
+import { killedCode } from "../../../cluster/condition.ts";
 import type { Objects } from "../../../cluster/observations/observations.ts";
 import {
   isShutDown,
   isStore,
   isUnwell,
-  killedCode,
   type Member,
   milvusOf,
   quoteName,

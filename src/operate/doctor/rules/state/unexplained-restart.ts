@@ -1,10 +1,28 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
+import { killedCode } from "../../../cluster/condition.ts";
+import { isStore, type Member, type System } from "../../../cluster/system.ts";
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";
 import { endedWithNode } from "../../evidence/node-restarts.ts";
 import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { endedSilently, firstError, suspectMemory } from "./queries.ts";
+
+const firstStartSeconds = 120;
+
+/** Returns whether a new container may only have exited because a part of the cluster that it needs wasn't up yet. */
+function lackedOthers(member: Member, { members }: System): boolean {
+  const { createdAt, startedAt = 0, endedAt = startedAt, exitCode } = member;
+  if (startedAt - createdAt > firstStartSeconds || exitCode === killedCode) return false;
+
+  const others = members.filter((other) => other !== member);
+  // A member of a store may exit until DNS has its own name.
+  if (isStore(member) && (member.pod || others.some(({ role }) => role === member.role)))
+    return true;
+  return others
+    .filter((other) => isStore(other) || (other.role === "milvus" && !isStore(member)))
+    .some((other) => (other.startedAt ?? Infinity) > endedAt - firstStartSeconds);
+}
 
 export const unexplainedRestart = defineSystemRule({
   code: "unexplained-restart",
@@ -26,12 +44,8 @@ export const unexplainedRestart = defineSystemRule({
   check(system, report, earlier) {
     if (earlier.some(({ code }) => ["stalled-etcd", "out-of-memory", "full-disk"].includes(code)))
       return;
-    // While a cluster starts for the first time, its parts may end until the others are up.
     const restarted = system.members.filter(
-      (one) =>
-        hasRestarted(one, system) &&
-        one.condition === "ready" &&
-        (one.startedAt ?? 0) - one.createdAt > 120,
+      (one) => hasRestarted(one, system) && one.condition === "ready" && !lackedOthers(one, system),
     );
 
     const withNode = restarted.filter((member) => endedWithNode(member, system));

@@ -1,6 +1,7 @@
 import { shellWord } from "../../../../base/text/shell.ts";
+import { isLooping } from "../../../cluster/condition.ts";
 import type { LogEntry } from "../../../cluster/observations/observations.ts";
-import { isLooping, isStore, isUnwell, type Member, quoteName } from "../../../cluster/system.ts";
+import { isStore, isUnwell, type Member, quoteName } from "../../../cluster/system.ts";
 import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence/evidence.ts";
 import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
@@ -40,8 +41,8 @@ export const unknownFailure = defineSystemRule({
     const isStoreStarting = system.members.some(
       (one) => isStore(one) && one.condition === "starting",
     );
-    const isStuck = ({ condition, pod, createdAt }: Member): boolean =>
-      condition === "waiting" && pod !== undefined && system.at - createdAt > 900;
+    const isStuck = ({ fault, pod }: Member): boolean =>
+      fault?.kind === "unstarted" && pod !== undefined;
     const failed = system.members
       .filter((one) => one.reason !== "Evicted" && (isUnwell(one) || isStuck(one)))
       // Milvus may end, and be restarted, until its stores are up.
@@ -76,6 +77,11 @@ export const unknownFailure = defineSystemRule({
       at: serviceSpanOf(first),
       seen: [
         stateOf(first, system),
+        ...(first.health === "healthy" && first.pod?.unreadySince !== undefined
+          ? [
+              "it passes its own probe, but its pod isn't Ready, so check the pod's other containers and readiness gates",
+            ]
+          : []),
         ...lines,
         ...(lastWords.length > 0 ? ["its log ends with:", ...lastWords] : []),
         ...tellingLines(
