@@ -51,12 +51,22 @@ describe.each([
     expect(await changesOf(repository, ...against)).toEqual(updated);
     expect(await changesOf(repository, "main.mvs", ...against.slice(1))).toEqual(updated);
 
+    // If the update has rewritten nothing, there is nothing to revert.
+    if (repository.git("diff", "--cached", "--name-only", "--", target).length === 0) return;
+
     const reverted = await changesOf(repository, target, "old");
     repository.commit();
     repository.git("rm", "-r", "--quiet", target);
     repository.git("checkout", "HEAD~1", "--", target);
     expect(await changesOf(repository, ...against)).toEqual(reverted);
   });
+});
+
+test("a commit that leaves a cluster alone changes nothing, although the next build would", async () => {
+  const repository = createFrozenRepository(release18, "production", "helm", true);
+  repository.write("other.yaml", "replicas: 1\n");
+  repository.edit("main.mvs", "cluster", "// A comment.\ncluster");
+  expect(await changesOf(repository, ".", "--against", "HEAD")).toEqual([]);
 });
 
 test("an edit of the cluster file counts, although the files are still those of an older release", async () => {

@@ -55,7 +55,7 @@ export interface ComparisonRequest {
   readonly outputFolders?: readonly [YamlFolder, YamlFolder] | undefined;
   /** The output folder of each cluster and target, if the programs have `out` settings. Replaces `outputFolders`. */
   readonly clusterOutputs?: readonly OutputPlacement[] | undefined;
-  /** Set by `diff --against`: replaces generated files by the committed ones, where those differ in their release. */
+  /** Set by `diff --against`: replaces generated files by the committed ones, if another release wrote those. */
   readonly withBuiltFiles?: (pair: SnapshotPair) => SnapshotPair;
   /** Set by `build`, where `cluster` and `targets` decide about subfolders. Otherwise they only select. */
   readonly isBuild?: boolean;

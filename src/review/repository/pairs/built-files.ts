@@ -1,94 +1,90 @@
 /**
- * Replaces what `diff --against` generates from a cluster file by the committed files, in a commit that changes the
- * release of milvusc. Each release has its own defaults, so only those files show what was and will be deployed.
+ * Replaces what `diff --against` generates from a cluster file by the committed files, if another release of milvusc
+ * wrote them. Each release has its own defaults, so only those files show what was and will be deployed.
+ *
+ * `build` leaves a file alone if only its header would change. So one folder can have files of several releases, and
+ * an update that `--fix` has kept unchanged edits nothing but the cluster file.
  */
 
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
+import type { SourceFile } from "../../../base/text/source.ts";
 import { toolVersion } from "../../../base/version.ts";
-import { readStamp, type Stamp } from "../../../compiler/emit/stamp.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
 import { originalsIn } from "../../changes/files/folder.ts";
 import type { SnapshotPair } from "../../changes/files/pairing.ts";
-import type { Snapshot } from "../../changes/files/snapshot.ts";
+import { type Snapshot, sourcesOf } from "../../changes/files/snapshot.ts";
 import { mainFiles } from "../../guard/earlier/on-disk.ts";
-import { readFolder } from "../files/folders.ts";
+import { isYamlName, readFolder } from "../files/folders.ts";
 import { contentOf } from "../files/sources.ts";
 import type { Session } from "../session.ts";
 
-interface MainFile {
-  readonly path: string;
-  readonly stamp: Stamp;
-}
-
-/** Returns the pair with the committed files on each side that this release would not generate. */
+/** Returns the pair with the committed files on each side that this release may not reproduce. */
 export function withBuiltFiles({ git, disk, root }: Session, pair: SnapshotPair): SnapshotPair {
   const { before, after } = pair;
   if (git === undefined || !before?.resolved || !after?.resolved) return pair;
 
-  // The header of a main file names the release, so an update always changes that file.
-  const changed = listChangedMainFiles(git);
-  const old = findMainFile(git, changed, before);
+  // What the next build would change is not the doing of a commit that leaves the cluster alone.
+  const isEdited = !isSame(before.resolved.deployment, after.resolved.deployment);
+  if (!isEdited && !hasChangedYaml(git)) return pair;
+
+  const old = readBuiltFiles(git, git, before, root);
   if (old === undefined) return pair;
 
-  const { baseFolder, folder } = after;
-  const inNewFolder = baseFolder ? mainFiles.map((name) => baseFolder.prefix + folder + name) : [];
-  const now = findMainFile(disk, [...changed, ...inNewFolder], after);
-  const release = now?.stamp.toolVersion ?? toolVersion;
-  if (old.stamp.toolVersion === release) return pair;
+  const now = readBuiltFiles(disk, git, after, root);
+  const [earlier, later] = [sourcesOf(old), now ? sourcesOf(now) : []];
+  const written = later.filter(({ text }) => !earlier.some((file) => file.text === text));
+  if (now && written.some(isFromOtherRelease)) return { ...pair, before: old, after: now };
 
-  // What this release generates also has the edits that nobody has built yet.
-  return {
-    ...pair,
-    before: withFilesAt(git, old, before, root),
-    after: now && release !== toolVersion ? withFilesAt(disk, now, after, root) : after,
-  };
+  // The new cluster file also has the edits that nobody has built yet.
+  const isChanged = isEdited || written.length > 0;
+  return isChanged && earlier.some(isFromOtherRelease) ? { ...pair, before: old } : pair;
 }
 
-const listChangedMainFiles = once((git: Commit): readonly string[] =>
-  git.changedPaths().filter((path) => mainFiles.includes(git.paths.basename(path))),
+function isFromOtherRelease({ text }: SourceFile): boolean {
+  return readStamp(text)?.toolVersion !== toolVersion;
+}
+
+const hasChangedYaml = once((git: Commit): boolean => git.changedPaths().some(isYamlName));
+
+const searchMainFiles = once((git: Commit): readonly string[] =>
+  mainFiles.flatMap((name) => git.find(name, "milvusc:hash", "commit")),
 );
 
-/** Returns the first of `paths` that a build of this cluster and target has written. */
-function findMainFile(
+/** Returns the snapshot with the files that its cluster file was built into. It keeps its `allow` statements. */
+function readBuiltFiles(
   host: Files,
-  paths: readonly string[],
-  generated: Snapshot,
-): MainFile | undefined {
-  return paths
-    .values()
-    .map((path) => ({ path, stamp: readStamp(contentOf(host, path) ?? "") }))
-    .filter((file): file is MainFile => file.stamp !== undefined)
-    .find((file) => isBuiltFrom(host, file, generated));
-}
-
-function isBuiltFrom(
-  { paths, cwd }: Files,
-  { path, stamp }: MainFile,
-  generated: Snapshot,
-): boolean {
-  const { cluster, target, resolved, baseFolder, folder } = generated;
-  if (resolved === undefined || stamp.cluster !== cluster || stamp.target !== target) return false;
-
-  // A cluster may have been built into several folders. Its `out` names the one that is deployed.
-  if (baseFolder && outOf(resolved.deployment, target) !== undefined)
-    return paths.resolve(cwd, baseFolder.prefix + folder) === paths.resolve(cwd, path, "..");
-
-  const out = paths.resolve(cwd, path, (stamp.path ?? "file").replace(/[^/]+/g, ".."));
-  const { source } = resolved.origins.placeOf([]);
-  return paths.resolve(out, stamp.source) === paths.resolve(cwd, source.name);
-}
-
-/** The snapshot keeps its cluster file, which has the `allow` statements and the lines to point at. */
-function withFilesAt(
-  host: Files,
-  { path }: MainFile,
+  git: Commit,
   generated: Snapshot,
   root: string | undefined,
-): Snapshot {
-  const built = originalsIn(readFolder(host, host.paths.dirname(path), root)).find(
+): Snapshot | undefined {
+  const path = findOutputFolder(host, git, generated);
+  if (path === undefined) return undefined;
+
+  const built = originalsIn(readFolder(host, path, root)).find(
     ({ folder, cluster, target }) =>
       folder === "" && cluster === generated.cluster && target === generated.target,
   );
-  return built ? { ...generated, files: built.files, stamp: built.stamp } : generated;
+  return built && { ...generated, files: built.files, stamp: built.stamp };
+}
+
+/** Without `out`, the headers of the committed files tell which cluster file they came from. */
+function findOutputFolder(host: Files, git: Commit, generated: Snapshot): string | undefined {
+  const { cluster, target, resolved, baseFolder, folder } = generated;
+  if (resolved === undefined) return undefined;
+  if (baseFolder && outOf(resolved.deployment, target) !== undefined)
+    return baseFolder.prefix + folder || ".";
+
+  const { paths, cwd } = host;
+  const program = paths.resolve(cwd, resolved.origins.placeOf([]).source.name);
+  const main = searchMainFiles(git).find((path) => {
+    const stamp = readStamp(contentOf(host, path) ?? "");
+    if (stamp?.cluster !== cluster || stamp.target !== target) return false;
+
+    const out = paths.resolve(cwd, path, (stamp.path ?? "file").replace(/[^/]+/g, ".."));
+    return paths.resolve(out, stamp.source) === program;
+  });
+  return main && paths.dirname(main);
 }
