@@ -8,7 +8,7 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import { readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Built } from "../../operate/cluster/built.ts";
 import {
-  type Deployment,
+  type FoundDeployment,
   readDeployment,
   withComposeVariables,
 } from "../../operate/cluster/deployment.ts";
@@ -120,7 +120,7 @@ async function readOutput(
   mainFile: readonly SourceFile[],
   envFiles: readonly SourceFile[] = [],
   includedBy?: string[],
-): Promise<Pick<Built, "snapshot" | "view"> & { readonly compose: Deployment | undefined }> {
+): Promise<Pick<Built, "snapshot" | "view"> & { readonly compose: FoundDeployment | undefined }> {
   const { host } = call;
   const { dirname, relative, resolve } = host.paths;
   const { resolved, target, main } = output;

@@ -3,10 +3,9 @@
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { isKubernetes } from "../../compiler/model/queries.ts";
 import { contextOf, namespaceOf } from "../../compiler/model/target-settings.ts";
-import type { Inspected } from "../../operate/apply/status/status.ts";
+import type { ReadableCluster } from "../../operate/apply/status/status.ts";
 import type { Project } from "../../operate/cluster/docker/project.ts";
-import { listNamespace } from "../../operate/cluster/kubernetes/listing.ts";
-import { readKubeContext } from "../../operate/cluster/kubernetes/login.ts";
+import { openListed } from "../../operate/cluster/kubernetes/listing.ts";
 import { type Environment, Failure, Interruption } from "../../operate/cluster/tools.ts";
 import { watchCalls } from "../../operate/cluster/waiting.ts";
 import { generated } from "../../review/changes/files/snapshot.ts";
@@ -27,7 +26,7 @@ import { requireView } from "./view.ts";
 export async function inspectCluster(
   typed: Call,
   computer: Computer,
-  work: (cluster: Inspected, output: Output) => Promise<number>,
+  work: (cluster: ReadableCluster, output: Output) => Promise<number>,
 ): Promise<number> {
   // As in `build --check`, nothing is written, and the cluster file is not compared with earlier output.
   const given = retyped(await withPrograms(typed, { isLive: true }), { options: { check: "" } });
@@ -77,25 +76,19 @@ async function openInNamespace(
   choice: Choice,
   settings: Environment,
   output: Output,
-): Promise<Inspected> {
+): Promise<ReadableCluster> {
   const { deployment, origins } = choice.resolved;
   rejectEngine(call);
   output.hideSecretsOf([origins.placeOf([]).source]);
 
   const named = settings.context ?? contextOf(deployment, choice.entry.name);
   const environment = { ...settings, context: named };
-  const listing = listNamespace(environment, namespaceOf(deployment, choice.entry.name));
-  // Whoever reads the components gets the failure.
-  listing.catch(() => undefined);
-
-  const [{ context, needsLogin }, view, { inspectNamespace }] = await Promise.all([
-    readKubeContext(environment),
-    readView(call, choice),
+  const name = namespaceOf(deployment, choice.entry.name);
+  const [listed, { inspectNamespace }] = await Promise.all([
+    openListed(environment, name, () => readView(call, choice)),
     import("../../operate/apply/status/namespace.ts"),
   ]);
-  // A second call would start a second login.
-  if (needsLogin) await listing;
-  return inspectNamespace(view, environment, context, listing);
+  return inspectNamespace(listed);
 }
 
 async function readView(call: Call, { resolved, entry, folder }: Choice): Promise<ClusterView> {
@@ -111,7 +104,7 @@ async function openProject(
   compiled: CompiledBuild,
   environment: Environment,
   output: Output,
-): Promise<Inspected | undefined> {
+): Promise<ReadableCluster | undefined> {
   const [{ planCompiled }, { openPlanned, withVariables }, { inspectProject }] = await Promise.all([
     import("../build/folders.ts"),
     import("./open.ts"),

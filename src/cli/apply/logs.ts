@@ -4,7 +4,7 @@ import type { Machine, TextReader } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { listed } from "../../base/text/lists.ts";
 import { parseDuration } from "../../compiler/model/quantity.ts";
-import type { Inspected } from "../../operate/apply/status/status.ts";
+import type { ReadableCluster } from "../../operate/apply/status/status.ts";
 import {
   type Component,
   type LogCommand,
@@ -60,7 +60,7 @@ export async function showLogs(typed: Call, machine: Machine, user: User): Promi
 
 /** Milvus logs the keys of its object store and the password of Kafka, and people paste logs into public issues. */
 async function prepareHider(
-  cluster: Inspected,
+  cluster: ReadableCluster,
   containers: readonly Container[],
   output: Output,
 ): Promise<LogPrinter["hide"]> {

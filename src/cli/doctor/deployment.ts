@@ -6,7 +6,7 @@ import { findOwnTarget } from "../../compiler/model/target-choice.ts";
 import { contextOf } from "../../compiler/model/target-settings.ts";
 import { build } from "../../index.ts";
 import {
-  type Deployment,
+  type FoundDeployment,
   readDeployment,
   readDeploymentsIn,
 } from "../../operate/cluster/deployment.ts";
@@ -20,7 +20,7 @@ import { choosePrograms, readClusters, selectByName } from "../selection.ts";
 export async function findDeployments(
   call: Call,
   operands: readonly string[],
-): Promise<readonly Deployment[]> {
+): Promise<readonly FoundDeployment[]> {
   const cluster = call.value("cluster");
   const deployments = (await ofOperands(call, operands)).filter((deployment) =>
     isOfCluster(deployment, cluster),
@@ -34,12 +34,15 @@ export async function findDeployments(
   return deployments;
 }
 
-function isOfCluster({ files }: Deployment, cluster: string | undefined): boolean {
+function isOfCluster({ files }: FoundDeployment, cluster: string | undefined): boolean {
   return cluster === undefined || readStamp(files.main[0]?.text ?? "")?.cluster === cluster;
 }
 
 /** All deployments that the operands stand for. A folder may have one for each cluster and target. */
-async function ofOperands(call: Call, operands: readonly string[]): Promise<readonly Deployment[]> {
+async function ofOperands(
+  call: Call,
+  operands: readonly string[],
+): Promise<readonly FoundDeployment[]> {
   const { host } = call;
   const [first = "."] = operands;
   const cluster = call.value("cluster");
@@ -74,7 +77,10 @@ async function ofOperands(call: Call, operands: readonly string[]): Promise<read
   return await ofPrograms(call, operands);
 }
 
-async function ofPrograms(call: Call, programs: readonly string[]): Promise<readonly Deployment[]> {
+async function ofPrograms(
+  call: Call,
+  programs: readonly string[],
+): Promise<readonly FoundDeployment[]> {
   const { host } = call;
   const cluster = call.value("cluster");
   const operands =
@@ -87,7 +93,7 @@ async function ofPrograms(call: Call, programs: readonly string[]): Promise<read
     isOfCluster(deployment, cluster),
   );
   if (named.length > 0) return named;
-  const isBuiltFromIt = ({ files }: Deployment): boolean =>
+  const isBuiltFromIt = ({ files }: FoundDeployment): boolean =>
     host.paths.basename(readStamp(files.main[0]?.text ?? "")?.source ?? "") ===
     host.paths.basename(first);
   const emitted = (await readDeploymentsIn(workspaceOf(call), host.paths.dirname(first)))
@@ -100,7 +106,7 @@ async function ofPrograms(call: Call, programs: readonly string[]): Promise<read
 async function inDestinations(
   call: Call,
   names: readonly string[],
-): Promise<readonly Deployment[]> {
+): Promise<readonly FoundDeployment[]> {
   if (names.length === 0) return [];
   const sources = new Sources(call.host, call.value("root"));
   // A cluster needs the doctor also while its program has errors.
@@ -108,7 +114,7 @@ async function inDestinations(
   const found = destinationsOf(call.host, resolved).map(async (destination) => {
     const { folder, target } = destination;
     const context = contextOf(destination.resolved.deployment, target.name);
-    const isHere = ({ files }: Deployment) => isSameFolder(call.host, files.folder, folder);
+    const isHere = ({ files }: FoundDeployment) => isSameFolder(call.host, files.folder, folder);
     return (await readDeploymentsIn(workspaceOf(call), folder))
       .filter(isHere)
       .map((deployment) => ({ ...deployment, context: context ?? deployment.context }));
@@ -117,7 +123,7 @@ async function inDestinations(
 }
 
 /** The output of programs that have none on the disk, as after `milvusc build … | kubectl apply -f -`. */
-async function built(call: Call, names: readonly string[]): Promise<readonly Deployment[]> {
+async function built(call: Call, names: readonly string[]): Promise<readonly FoundDeployment[]> {
   const { host } = call;
   if (names.length === 0) return [];
   const sources = new Sources(host, call.value("root"));

@@ -16,7 +16,7 @@ import {
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import type { Built } from "../cluster/built.ts";
-import type { Deployment } from "../cluster/deployment.ts";
+import type { FoundDeployment } from "../cluster/deployment.ts";
 import type { RootPassword } from "../cluster/root-password.ts";
 import { listChangedValues } from "./fields.ts";
 import type { Refusal } from "./installer.ts";
@@ -90,7 +90,7 @@ export function findRootPassword(file: SourceFile): RootPassword | undefined {
 /** Returns the root password in the file that `passwords` names. `--save` never sees that file. */
 export function readFilePassword(
   host: Host,
-  deployment: Deployment | undefined,
+  deployment: FoundDeployment | undefined,
 ): RootPassword | undefined {
   const { view, files } = deployment ?? {};
   if (files === undefined || view?.passwords === undefined) return undefined;

@@ -27,7 +27,7 @@ export interface Workspace {
   readonly root: string | undefined;
 }
 
-export interface Deployment {
+export interface FoundDeployment {
   readonly files: Files;
   /** Undefined if the files have errors. */
   readonly view: View | undefined;
@@ -39,7 +39,7 @@ export interface Deployment {
 export async function readDeploymentsIn(
   workspace: Workspace,
   path: string,
-): Promise<readonly Deployment[]> {
+): Promise<readonly FoundDeployment[]> {
   const folder = readFolder(workspace.host, path, workspace.root);
   // Files with several Milvus are listed once for each, and are still one project.
   const usual = uniqueBy((await snapshotsIn(folder)).map(sourcesOf), (sources) =>
@@ -81,7 +81,10 @@ export function withComposeVariables(folder: YamlFolder, host: Host): YamlFolder
 }
 
 /** Returns emitted files with the project, the `.env` and the changes of an application that includes them. */
-export async function withOwner(workspace: Workspace, deployment: Deployment): Promise<Deployment> {
+export async function withOwner(
+  workspace: Workspace,
+  deployment: FoundDeployment,
+): Promise<FoundDeployment> {
   const { host } = workspace;
   const { main, target, builtFrom } = deployment.files;
   const entry = targetEntries.find(({ name }) => name === target);
@@ -111,7 +114,7 @@ export async function readDeployment(
   sources: readonly SourceFile[],
   envFiles: readonly SourceFile[] = [],
   includedBy?: string[],
-): Promise<Deployment | undefined> {
+): Promise<FoundDeployment | undefined> {
   const { host } = workspace;
   const main = sources.map(({ name, text }) => ({ name, text }));
   const trees = main.map((one) => loadYaml(one).value);
@@ -175,7 +178,7 @@ export async function readDeployment(
 }
 
 /** Returns the error for several deployments where one is needed. */
-export function ambiguity(all: readonly Deployment[]): UsageError {
+export function ambiguity(all: readonly FoundDeployment[]): UsageError {
   const names = all.map(({ files: { builtFrom, main, target } }) =>
     builtFrom ? `${readStamp(main[0]?.text ?? "")?.cluster} for ${target}` : (main[0]?.name ?? ""),
   );
@@ -188,7 +191,7 @@ export function ambiguity(all: readonly Deployment[]): UsageError {
 /** Returns the context that was named, or else the one that all these deployments have. */
 export function chooseContext(
   named: string | undefined,
-  deployments: readonly Deployment[],
+  deployments: readonly FoundDeployment[],
 ): string | undefined {
   if (named !== undefined) return named;
   if (new Set(deployments.map(({ context }) => context)).size > 1) throw ambiguity(deployments);

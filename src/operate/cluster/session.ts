@@ -27,7 +27,7 @@ export interface Reach {
   readonly isPatient: boolean;
 }
 
-export interface Session {
+export interface ReadSession {
   readonly machine: Machine;
   readonly asksAll: boolean;
   readonly gaps: SkippedCheck[];
@@ -66,7 +66,7 @@ async function runToEnd(machine: Machine, ...call: Parameters<Machine["run"]>): 
   }
 }
 
-export type OpenSession = (program: string, options: readonly string[]) => Session;
+export type OpenSession = (program: string, options: readonly string[]) => ReadSession;
 
 /** Returns a function that opens a session for a program with its options. All sessions share the deadline. */
 export function createSessions(
@@ -83,7 +83,7 @@ export function createSessions(
   return (program, options) => {
     const gaps: SkippedCheck[] = [];
     let isMissing = false;
-    const run: Session["run"] = async (command, values = [], { isUrgent, ...own } = {}) => {
+    const run: ReadSession["run"] = async (command, values = [], { isUrgent, ...own } = {}) => {
       asked += 1;
       if (asked - done > limits.atOnce)
         await new Promise<void>((resume) =>
@@ -102,7 +102,7 @@ export function createSessions(
       waiting.shift()?.();
       return ended;
     };
-    const note: Session["note"] = (what, ended) => {
+    const note: ReadSession["note"] = (what, ended) => {
       isMissing ||= ended.status === "missing";
       if (ended.status !== 0) gaps.push(skipped(what, whyOf(program, ended)));
     };
@@ -123,7 +123,7 @@ export function createSessions(
       );
       return undefined;
     };
-    const read: Session["read"] = async (schema, what, command, values) => {
+    const read: ReadSession["read"] = async (schema, what, command, values) => {
       const value = await json(what, command, values);
       const result = value === undefined ? undefined : schema.safeParse(value);
       if (result?.success === false)

@@ -17,7 +17,7 @@ import {
   readServices,
 } from "../../cluster/docker/project.ts";
 import type { Findings, Refusal } from "../installer.ts";
-import type { Comparison } from "./comparison.ts";
+import type { ProjectComparison } from "./comparison.ts";
 import { isShortName, listImages, shortNameRemedy } from "./images.ts";
 import { isStarted } from "./progress.ts";
 import { warnOfQuickStart } from "./quick-start.ts";
@@ -68,14 +68,21 @@ export function adviseOnMounts(mounted: readonly string[]): string {
 }
 
 /** Returns the services for which the steps create or start a container. */
-export function findStarting({ services, containers, replaced }: Comparison): readonly Workload[] {
+export function findStarting({
+  services,
+  containers,
+  replaced,
+}: ProjectComparison): readonly Workload[] {
   return services.filter(
     (service) => replaced.includes(service.name) || !isStarted(service, containers),
   );
 }
 
 /** Returns what speaks against the steps of a comparison. */
-export async function checkHost(project: Project, comparison: Comparison): Promise<Findings> {
+export async function checkHost(
+  project: Project,
+  comparison: ProjectComparison,
+): Promise<Findings> {
   const starting = findStarting(comparison);
   const [missingImages, missingObjects] = await Promise.all([
     project.engine.findMissingImages(listImages(starting)),
@@ -139,7 +146,7 @@ function publishes(container: EngineContainer, wanted: HostPort): boolean {
   );
 }
 
-function listWantedPorts(comparison: Comparison): readonly HostPort[] {
+function listWantedPorts(comparison: ProjectComparison): readonly HostPort[] {
   const ports = findStarting(comparison)
     .flatMap((service) => service.ports)
     .map(({ published, address }) => ({
@@ -150,19 +157,19 @@ function listWantedPorts(comparison: Comparison): readonly HostPort[] {
 }
 
 /** These containers keep their ports, or give them up before the new ones start. */
-function listOwnHolders({ containers, leftovers }: Comparison): readonly EngineContainer[] {
+function listOwnHolders({ containers, leftovers }: ProjectComparison): readonly EngineContainer[] {
   return [...containers, ...leftovers.removedFirst, ...leftovers.stopped];
 }
 
 /** Returns the host ports that the steps publish, and that no container of ours has at present. */
-export function findNewPorts(comparison: Comparison): readonly HostPort[] {
+export function findNewPorts(comparison: ProjectComparison): readonly HostPort[] {
   return listWantedPorts(comparison).filter(
     (port) => !listOwnHolders(comparison).some((container) => publishes(container, port)),
   );
 }
 
 function refuseTakenPorts(
-  comparison: Comparison,
+  comparison: ProjectComparison,
   listeners: readonly HostPort[],
 ): readonly Refusal[] {
   const { containers, outsiders } = comparison.inventory;
@@ -190,7 +197,7 @@ function refuseTakenPorts(
 
 async function refuseMissingObjects(
   { engine }: Project,
-  comparison: Comparison,
+  comparison: ProjectComparison,
 ): Promise<readonly Refusal[]> {
   const starting = findStarting(comparison);
   const networks = starting
@@ -259,7 +266,7 @@ function warnOfMemory({ info }: Project, services: readonly Workload[]): readonl
 }
 
 /** The snap's AppArmor profile denies the first `exec` of such a container (bugs.launchpad.net/snapd/+bug/1908448). */
-function refuseSnap(project: Project, comparison: Comparison): readonly Refusal[] {
+function refuseSnap(project: Project, comparison: ProjectComparison): readonly Refusal[] {
   const listOptions = ({ node }: Workload): readonly unknown[] =>
     listOf(fieldsOf(node?.value).security_opt);
   const isAffected = (service: Workload): boolean => listOptions(service).some(isNoNewPrivileges);

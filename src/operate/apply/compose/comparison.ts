@@ -34,7 +34,7 @@ import { findPredecessors, hasSuccessor } from "./renames.ts";
 import { writeRunningFile } from "./running-file.ts";
 import type { Wanted } from "./wanted.ts";
 
-export interface Comparison {
+export interface ProjectComparison {
   readonly wanted: Wanted;
   readonly inventory: Inventory;
   /** The emitted services that `up` starts, and their containers. */
@@ -78,7 +78,7 @@ export async function compareProject(
   project: Project,
   wanted: Wanted,
   inventory: Inventory,
-): Promise<Comparison> {
+): Promise<ProjectComparison> {
   const { view } = wanted;
   const services = listStartedServices(project, view);
   const named = inventory.containers.filter(({ service }) =>
@@ -184,7 +184,7 @@ function findDiffering(
 function alignWithSteps(
   document: Fields,
   actual: View | undefined,
-  comparison: Omit<Comparison, "running">,
+  comparison: Omit<ProjectComparison, "running">,
 ): Fields {
   const { wanted, replaced, networkChanges, leftovers, containers } = comparison;
   const written = readServices(wanted.view.root.value);

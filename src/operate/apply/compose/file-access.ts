@@ -20,7 +20,7 @@ import type { Project } from "../../cluster/docker/project.ts";
 import { writeGrantCommand } from "../../doctor/rules/resources/unreadable-file.ts";
 import { userOf } from "../../doctor/rules/resources/unwritable-folder.ts";
 import type { Findings } from "../installer.ts";
-import type { Comparison } from "./comparison.ts";
+import type { ProjectComparison } from "./comparison.ts";
 
 const notice = defineNotices({
   "remote-file-access": {
@@ -61,7 +61,7 @@ const mostEntries = 1000;
 /** Returns what Milvus could not open. All its services count, because a renewed certificate only restarts them. */
 export async function checkFileAccess(
   project: Project,
-  comparison: Comparison,
+  comparison: ProjectComparison,
   host: Host,
 ): Promise<Findings> {
   const { info, engine } = project;
@@ -107,7 +107,7 @@ export async function checkFileAccess(
 
 function listAccesses(
   { paths, built }: Project,
-  { wanted: { view } }: Comparison,
+  { wanted: { view } }: ProjectComparison,
 ): readonly Access[] {
   // A task gives these to Milvus' user before each start.
   const prepared = view.workloads
@@ -191,7 +191,7 @@ async function hasAccessList({ engine }: Project, path: string): Promise<boolean
 function breaksMilvus(
   { service, mount }: Denial,
   { built }: Project,
-  { running }: Comparison,
+  { running }: ProjectComparison,
 ): boolean {
   // An image of the user's own may run as root.
   if (originOf(currentText(service.image)) !== "milvus") return false;

@@ -30,7 +30,7 @@ import { refuseUnproven } from "../secrets/recovery.ts";
 import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
-import { type Comparison, compareProject } from "./comparison.ts";
+import { compareProject, type ProjectComparison } from "./comparison.ts";
 import { planDestruction } from "./destruction.ts";
 import { checkFileAccess } from "./file-access.ts";
 import { listImages } from "./images.ts";
@@ -56,7 +56,7 @@ export class Compose implements Installer {
   readonly #project: Project;
   readonly #host: Host;
   /** From the last `read`. */
-  #comparison: Comparison | undefined;
+  #comparison: ProjectComparison | undefined;
   #watch: Watch;
 
   constructor(project: Project, host: Host) {

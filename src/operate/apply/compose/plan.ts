@@ -18,7 +18,7 @@ import { changedFields, type FieldChange, inObject, objectEffect } from "../fiel
 import { type Installed, objectChange, type Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";
 import { describeTakeOver } from "./checkouts.ts";
-import type { Comparison } from "./comparison.ts";
+import type { ProjectComparison } from "./comparison.ts";
 import { describeDifferences } from "./differences.ts";
 import { describeContainer } from "./leftovers.ts";
 import { findOtherUsers, isAttached, sortLeftoverNetworks } from "./networks.ts";
@@ -33,7 +33,7 @@ import {
 } from "./steps.ts";
 
 /** Returns what is installed, and the steps that make it what the files say. */
-export function planProject(project: Project, comparison: Comparison): Installed {
+export function planProject(project: Project, comparison: ProjectComparison): Installed {
   const { wanted, inventory, containers, forecast, leftovers, running, replaced } = comparison;
   const { prunes } = project.engine.tools.environment;
   const removed = [...leftovers.removedFirst, ...leftovers.removedLast];
@@ -83,7 +83,7 @@ export function planProject(project: Project, comparison: Comparison): Installed
 
 function listSteps(
   project: Project,
-  comparison: Comparison,
+  comparison: ProjectComparison,
   leftoverNetworks: readonly Network[],
 ): readonly Step[] {
   const { services, containers, forecast, replaced, forced, networkChanges, leftovers } =
@@ -115,18 +115,23 @@ function listSteps(
   ];
 }
 
-function findMissing({ running, inventory: { containers } }: Comparison): readonly string[] {
+function findMissing({ running, inventory: { containers } }: ProjectComparison): readonly string[] {
   const names = running?.view?.workloads.map(({ name }) => name) ?? [];
   return names.filter((name) => !containers.some(({ service }) => service === name));
 }
 
-function findUnstarted({ inventory: { containers } }: Comparison): readonly string[] {
+function findUnstarted({ inventory: { containers } }: ProjectComparison): readonly string[] {
   const started = nameServices(containers.filter(({ startedAt }) => startedAt !== undefined));
   return nameServices(containers).filter((name) => !started.includes(name));
 }
 
 /** The installed services that are only started. */
-function findStopped({ services, containers, replaced, running }: Comparison): readonly string[] {
+function findStopped({
+  services,
+  containers,
+  replaced,
+  running,
+}: ProjectComparison): readonly string[] {
   return (running?.view?.workloads ?? [])
     .filter(
       ({ name }) => services.some((service) => service.name === name) && !replaced.includes(name),
@@ -137,7 +142,7 @@ function findStopped({ services, containers, replaced, running }: Comparison): r
 
 function describeServices(
   { built }: Project,
-  { services, running, replaced, forecast }: Comparison,
+  { services, running, replaced, forecast }: ProjectComparison,
 ): readonly FieldChange[] {
   const emitted = readServices(built.view.files[0]?.documents[0]?.value);
   const installed = running?.view === undefined ? [] : listServices(running.view);
@@ -160,7 +165,7 @@ function describeNetworks({
   services,
   inventory,
   networkChanges,
-}: Comparison): readonly FieldChange[] {
+}: ProjectComparison): readonly FieldChange[] {
   const wanted = services
     .flatMap(({ networks }) => networks)
     .filter(({ isExternal }) => !isExternal);
@@ -177,7 +182,7 @@ function describeNetworks({
 }
 
 /** Whether a container of Milvus with another image than that of the files has ever started. */
-function hasOtherMilvusRun({ services, inventory }: Comparison): boolean {
+function hasOtherMilvusRun({ services, inventory }: ProjectComparison): boolean {
   const images = services.map(({ image }) => currentText(image));
   return inventory.containers.some(
     ({ raw, image, startedAt }) =>
@@ -194,7 +199,7 @@ function printCommand(
   return `  ${program} ${verb} ${containers.map(({ name }) => name).join(" ")}`;
 }
 
-function refuseStrangers(project: Project, { strangers }: Comparison): readonly Refusal[] {
+function refuseStrangers(project: Project, { strangers }: ProjectComparison): readonly Refusal[] {
   if (strangers.length === 0) return [];
   return [
     {
@@ -214,7 +219,7 @@ function refuseStrangers(project: Project, { strangers }: Comparison): readonly 
 /** Compose would stop Milvus, and then fail to remove the network. */
 function refuseSharedNetworks(
   project: Project,
-  { networkChanges, inventory }: Comparison,
+  { networkChanges, inventory }: ProjectComparison,
   ours: readonly EngineContainer[],
 ): readonly Refusal[] {
   return networkChanges.flatMap(({ network }) => {

@@ -11,7 +11,7 @@ import { identityOf, servesClients } from "../../cluster/system.ts";
 import { type Installed, objectChange } from "../installer.ts";
 import type { Lookup } from "../secrets/store.ts";
 import { commandStep } from "../steps/step.ts";
-import type { Comparison } from "./comparison.ts";
+import type { ProjectComparison } from "./comparison.ts";
 
 const notice = defineNotices({
   "served-certificate": {
@@ -21,7 +21,7 @@ const notice = defineNotices({
   },
 });
 
-interface Verdict {
+interface CertificateCheck {
   readonly isRenewed?: boolean;
   readonly note?: string;
   readonly unchecked?: Notice;
@@ -31,7 +31,7 @@ interface Verdict {
 export async function withRenewal(
   installed: Installed,
   project: Project,
-  { containers, replaced }: Comparison,
+  { containers, replaced }: ProjectComparison,
   lookUp: Lookup,
 ): Promise<Installed> {
   const servers = containers
@@ -63,7 +63,7 @@ async function compare(
   { built, engine }: Project,
   server: EngineContainer,
   lookUp: Lookup,
-): Promise<Verdict> {
+): Promise<CertificateCheck> {
   const path = settingIn(server, built.view, "tls.serverPemPath");
   const key = built.resolved.deployment.components
     .flatMap(({ secretFiles }) => secretFiles)

@@ -14,7 +14,7 @@ import {
   type HostPort,
   portRemedy,
 } from "./checks.ts";
-import type { Comparison } from "./comparison.ts";
+import type { ProjectComparison } from "./comparison.ts";
 import { listImages, pullMissingImages } from "./images.ts";
 
 const notice = defineNotices({
@@ -28,7 +28,10 @@ const notice = defineNotices({
 const passed: Findings = { refusals: [], warnings: [], unchecked: [] };
 
 /** Returns what the trials have found. They leave the pulled images behind, and nothing else. */
-export async function tryOnEngine(project: Project, comparison: Comparison): Promise<Findings> {
+export async function tryOnEngine(
+  project: Project,
+  comparison: ProjectComparison,
+): Promise<Findings> {
   const { engine } = project;
   const starting = findStarting(comparison);
   const refusals = await pullMissingImages(engine, starting);

@@ -7,7 +7,7 @@ import type { Selection } from "../../cluster/advice.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import {
-  type Deployment,
+  type FoundDeployment,
   readDeployment,
   readDeploymentsIn,
   type Workspace,
@@ -101,7 +101,7 @@ async function readWritten({
   workspace,
   built,
   cluster,
-}: Patient): Promise<Deployment | undefined> {
+}: Patient): Promise<FoundDeployment | undefined> {
   const { host } = workspace;
   if (cluster.kind === "project") {
     // The folder may also have the files of an application.
@@ -123,7 +123,7 @@ async function readUnwritten({
   workspace,
   built,
   cluster,
-}: Patient): Promise<Deployment | undefined> {
+}: Patient): Promise<FoundDeployment | undefined> {
   const sources = built.files
     .filter(({ path }) => path.endsWith(".yaml"))
     .map(({ path, text }) => ({ name: workspace.host.paths.join(built.folder, path), text }));

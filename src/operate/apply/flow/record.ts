@@ -10,10 +10,10 @@ import { type Destruction, type Installed, nothingInstalled, type OwnData } from
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
-import { addUses, closeUses } from "../record/allows.ts";
+import { addUses, closeUses, mayTakeOver } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
 import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
-import { mayTakeOver, refuseNamesake, type Survey } from "../record/records.ts";
+import { refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";

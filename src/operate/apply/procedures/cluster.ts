@@ -10,7 +10,7 @@ import type { Plan } from "../plan.ts";
 import { settlePlan } from "./decisions.ts";
 import type { Copy, ProcedureReader, ProcedureState } from "./state.ts";
 
-export interface Cluster extends Session {
+export interface ProcedureSession extends Session {
   readonly reader: ProcedureReader;
   readonly state: ProcedureState;
   readonly copies: readonly Copy[];

@@ -8,10 +8,10 @@ import { externalStores } from "../../scripts/upgrade/notes.ts";
 import { createRollingJob } from "../../scripts/upgrade/rolling-job.ts";
 import {
   applyCommand,
-  type Cluster,
   type Decision,
   describeCopyTime,
   type Procedure,
+  type ProcedureSession,
   toRefuse,
   toRun,
 } from "./cluster.ts";
@@ -22,7 +22,7 @@ import { type Copy, describeCopy, describeStorage } from "./state.ts";
 import { compileProgram } from "./versions.ts";
 
 /** Returns the way back to the version that the program has again. */
-export async function decideRollback(cluster: Cluster): Promise<Decision> {
+export async function decideRollback(cluster: ProcedureSession): Promise<Decision> {
   const { emitted, state, copies, built, reader } = cluster;
   const version = built.resolved.deployment.milvusVersion;
   const choice = chooseRollback(state, copies, version);
@@ -53,7 +53,7 @@ export async function decideRollback(cluster: Cluster): Promise<Decision> {
   });
 }
 
-function restoreCopy(cluster: Cluster, copy: Copy, script: string): Procedure {
+function restoreCopy(cluster: ProcedureSession, copy: Copy, script: string): Procedure {
   const loss = `Everything written since ${describeCopyTime(cluster, copy)} will be lost.`;
   const external = externalStores(cluster.emitted.running);
   const manualTask =
@@ -87,7 +87,7 @@ function restoreCopy(cluster: Cluster, copy: Copy, script: string): Procedure {
   };
 }
 
-function cancelCopy({ built, installer }: Cluster, script: string): Procedure {
+function cancelCopy({ built, installer }: ProcedureSession, script: string): Procedure {
   const version = built.resolved.deployment.milvusVersion;
   return {
     name: "rollback",
@@ -103,7 +103,11 @@ function cancelCopy({ built, installer }: Cluster, script: string): Procedure {
   };
 }
 
-async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Promise<Procedure> {
+async function cancelRolling(
+  cluster: ProcedureSession,
+  rolling: Rolling,
+  view: View,
+): Promise<Procedure> {
   const program = await compileProgram(cluster);
   const before = program.current;
   const version = before.resolved.deployment.milvusVersion;
@@ -131,7 +135,7 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
 }
 
 /** Returns the deletion of all copies. It applies nothing of the program. */
-export function decideDeletion({ emitted, state, copies, installer }: Cluster): Decision {
+export function decideDeletion({ emitted, state, copies, installer }: ProcedureSession): Decision {
   if (copies.length === 0)
     return {
       kind: "skip",

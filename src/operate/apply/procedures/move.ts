@@ -21,9 +21,9 @@ import { listDisks } from "../record/records.ts";
 import { refuseOutdatedSource } from "../record/texts.ts";
 import {
   applyCommand,
-  type Cluster,
   type Decision,
   type Procedure,
+  type ProcedureSession,
   readSettledPlan,
   toRefuse,
   toRun,
@@ -34,7 +34,7 @@ import { openReader } from "./reader.ts";
 import { renderJob } from "./script-run.ts";
 
 /** Returns the move from the earlier output to the program. Without such output, the cluster is the old side. */
-export async function decideMove(cluster: Cluster): Promise<Decision> {
+export async function decideMove(cluster: ProcedureSession): Promise<Decision> {
   const { built, planned, state } = cluster;
   const build = await planBuild({ ...planned.request, hasScript: true });
   const [ofOutput] = build.folders.flatMap(({ verdict }) => verdict?.moves ?? []);
@@ -78,7 +78,7 @@ function hasOutdatedOutput({ history }: Plan): boolean {
 }
 
 /** Only containers prove that the old files name the valid data, so a stopped cluster does not move. */
-async function refuseSource(cluster: Cluster, source: View): Promise<Refusal | undefined> {
+async function refuseSource(cluster: ProcedureSession, source: View): Promise<Refusal | undefined> {
   const isRenamed =
     currentText(source.place.project) !== currentText(cluster.built.view.place.project);
   const reader = await openReader(cluster, source);
@@ -92,7 +92,7 @@ async function refuseSource(cluster: Cluster, source: View): Promise<Refusal | u
 }
 
 /** Returns a refusal if an earlier move has left its old data where this one would write. */
-function refuseOldData(cluster: Cluster, plan: Plan): Refusal | undefined {
+function refuseOldData(cluster: ProcedureSession, plan: Plan): Refusal | undefined {
   const isBack = plan.difference.changes.some(({ code }) => code === "outdated-data");
   const place = isBack ? "the new location" : findFilledSpare(cluster, plan);
   if (place === undefined) return undefined;
@@ -108,7 +108,10 @@ function refuseOldData(cluster: Cluster, plan: Plan): Refusal | undefined {
 }
 
 /** A PVC has only one spare, which is named after it. */
-function findFilledSpare({ built, copies }: Cluster, { installedView }: Plan): string | undefined {
+function findFilledSpare(
+  { built, copies }: ProcedureSession,
+  { installedView }: Plan,
+): string | undefined {
   if (installedView === undefined) return undefined;
 
   const comparison = comparisonOf(installedView, built.view);
@@ -126,7 +129,7 @@ function findFilledSpare({ built, copies }: Cluster, { installedView }: Plan): s
 
 /** `plan` is missing in an unfinished move. */
 async function findMove(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   difference: Difference | undefined,
   plan?: Plan,
 ): Promise<Decision> {
@@ -175,7 +178,7 @@ const missingOutput: Refusal = {
   ],
 };
 
-function describeMove(cluster: Cluster, move: Step | ProcedureObstacle): Decision {
+function describeMove(cluster: ProcedureSession, move: Step | ProcedureObstacle): Decision {
   if (!isStep(move) || move.script === undefined) return refuseUnscripted(move);
 
   const { script, summary = [] } = move;
@@ -186,7 +189,11 @@ function describeMove(cluster: Cluster, move: Step | ProcedureObstacle): Decisio
   return toRun(toProcedure(cluster, text, [description]));
 }
 
-function toProcedure(cluster: Cluster, script: string, notes: readonly string[]): Procedure {
+function toProcedure(
+  cluster: ProcedureSession,
+  script: string,
+  notes: readonly string[],
+): Procedure {
   const { files, options, out } = cluster.emitted.rebuild;
   const writeScript = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
   return {
@@ -214,7 +221,7 @@ function toProcedure(cluster: Cluster, script: string, notes: readonly string[])
   };
 }
 
-function listHashes({ built }: Cluster): readonly string[] {
+function listHashes({ built }: ProcedureSession): readonly string[] {
   return built.files.flatMap(({ text }) => readStamp(text)?.hash ?? []);
 }
 

@@ -15,9 +15,9 @@ import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import {
   applyCommand,
-  type Cluster,
   type Decision,
   type Procedure,
+  type ProcedureSession,
   readSettledPlan,
   toRefuse,
 } from "./cluster.ts";
@@ -33,7 +33,7 @@ import { withNextEdit } from "./versions.ts";
 interface Choice {
   /** The unfinished jobs with which it can go on. */
   readonly jobs: readonly string[];
-  decide(cluster: Cluster): Promise<Decision> | Decision;
+  decide(cluster: ProcedureSession): Promise<Decision> | Decision;
 }
 
 const choices: Readonly<Record<Exclude<ProcedureOption, "--upgrade in-place">, Choice>> = {
@@ -94,14 +94,14 @@ export async function runProcedure(
 
 /** Returns what an option would lead to. A remedy offers the option only if that is a procedure. */
 export async function decideOption(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   option: keyof typeof choices,
 ): Promise<Decision> {
   const obstacle = refuseEngine(cluster);
   return obstacle ? toRefuse(obstacle) : await choices[option].decide(cluster);
 }
 
-export async function readCluster(session: Session): Promise<Cluster> {
+export async function readCluster(session: Session): Promise<ProcedureSession> {
   const { built } = session;
   const { operands, root } = session.planned.request;
   const reader = await openReader(session);
@@ -131,7 +131,7 @@ export async function readCluster(session: Session): Promise<Cluster> {
 
 /** A repeated command ends well. But other changes would be made without the protection that the user has asked for. */
 async function skipProcedure(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   option: ProcedureOption,
   why: string,
 ): Promise<Outcome | undefined> {
@@ -150,7 +150,10 @@ async function skipProcedure(
 }
 
 /** Undefined if the procedure applies nothing, or if a script has left the stores in no state to compare with. */
-async function readPlan(cluster: Cluster, { settles }: Procedure): Promise<Plan | undefined> {
+async function readPlan(
+  cluster: ProcedureSession,
+  { settles }: Procedure,
+): Promise<Plan | undefined> {
   const { lock, hasStoppedStores } = cluster.state;
   const isHalfDone = lock?.procedure.isUnfinished && (hasStoppedStores || lock.job === "move");
   return settles === undefined || isHalfDone ? undefined : await readSettledPlan(cluster, settles);
@@ -158,7 +161,7 @@ async function readPlan(cluster: Cluster, { settles }: Procedure): Promise<Plan 
 
 /** Returns the plan as the user sees it: checked, and with the notes and steps of the procedure. */
 async function describePlan(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   procedure: Procedure,
   plan: Plan | undefined,
 ): Promise<Plan> {
@@ -193,7 +196,7 @@ async function describePlan(
 
 /** A move has the old files, and decides this itself. */
 function refuseRename(
-  { built }: Cluster,
+  { built }: ProcedureSession,
   { name }: Procedure,
   plan: Plan | undefined,
 ): Refusal | undefined {

@@ -6,14 +6,14 @@ import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { isRelocation, seriesCodes } from "../refusals.ts";
-import { type Cluster, type Decision, describeCopyTime } from "./cluster.ts";
+import { type Decision, describeCopyTime, type ProcedureSession } from "./cluster.ts";
 import { refuseOtherCheckout } from "./other-checkout.ts";
 import { decideOption, readCluster } from "./procedure.ts";
 import { refuseInPlace } from "./upgrade.ts";
 import { withNextEdit } from "./versions.ts";
 
 type Revision = Partial<Pick<Refusal, "reason" | "remedy">>;
-type Revise = (cluster: Cluster, plan: Plan, refusal: Refusal) => Promise<Revision>;
+type Revise = (cluster: ProcedureSession, plan: Plan, refusal: Refusal) => Promise<Revision>;
 
 const revisions: Readonly<Record<string, Revise>> = {
   ...Object.fromEntries(seriesCodes.map((code) => [code, offerUpgrade])),
@@ -47,13 +47,17 @@ function findObstacle(decision: Decision): Refusal | undefined {
   return refusal?.code === "not-installed" ? undefined : refusal;
 }
 
-async function offerUpgrade(cluster: Cluster): Promise<Revision> {
+async function offerUpgrade(cluster: ProcedureSession): Promise<Revision> {
   const leap = await refuseInPlace(cluster);
   return leap ?? findObstacle(await decideOption(cluster, "--upgrade copy")) ?? {};
 }
 
 /** An old checkout and an undone upgrade look alike, so the step that loses nothing stays first. */
-async function offerRollback(cluster: Cluster, _: Plan, { remedy }: Refusal): Promise<Revision> {
+async function offerRollback(
+  cluster: ProcedureSession,
+  _: Plan,
+  { remedy }: Refusal,
+): Promise<Revision> {
   const decision = await decideOption(cluster, "--rollback");
   const copy = decision.kind === "run" ? decision.procedure.restores : undefined;
   if (copy === undefined) return {};
@@ -83,7 +87,7 @@ function adviseOnMove(decision: Decision): Revision {
   return { remedy: [byBackup] };
 }
 
-async function offerMove(cluster: Cluster, plan: Plan): Promise<Revision> {
+async function offerMove(cluster: ProcedureSession, plan: Plan): Promise<Revision> {
   const decision = await decideOption(cluster, "--move");
   if (decision.kind === "run") return adviseOnMove(decision);
 
@@ -93,11 +97,14 @@ async function offerMove(cluster: Cluster, plan: Plan): Promise<Revision> {
 }
 
 /** Other fields are immutable too, and keep their own remedy. */
-async function offerNewClaims(cluster: Cluster, { installedView }: Plan): Promise<Revision> {
+async function offerNewClaims(
+  cluster: ProcedureSession,
+  { installedView }: Plan,
+): Promise<Revision> {
   const changed = installedView ? changedPvcs(comparisonOf(installedView, cluster.built.view)) : [];
   return changed.length === 0 ? {} : await offerLargerClaims(cluster);
 }
 
-async function offerLargerClaims(cluster: Cluster): Promise<Revision> {
+async function offerLargerClaims(cluster: ProcedureSession): Promise<Revision> {
   return adviseOnMove(await decideOption(cluster, "--move"));
 }

@@ -9,7 +9,7 @@ import { catchFailure, reportRefusals } from "../flow/session.ts";
 import { findChart } from "../helm/chart.ts";
 import type { Plan } from "../plan.ts";
 import type { Outcome } from "../report.ts";
-import { applyCommand, type Cluster, type Procedure } from "./cluster.ts";
+import { applyCommand, type Procedure, type ProcedureSession } from "./cluster.ts";
 import { Declined, Refused, Tasks } from "./tasks.ts";
 import { verifyResult } from "./verify.ts";
 
@@ -26,7 +26,7 @@ export function renderJob(job: UpgradeJob): string {
 
 /** Returns how the script has ended. `plan` is what the user has agreed to, and `command` repeats this run. */
 export async function runScript(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   procedure: Procedure,
   { plan, command }: { readonly plan: Plan | undefined; readonly command: string },
 ): Promise<Outcome | undefined> {
@@ -64,7 +64,11 @@ export async function runScript(
 }
 
 /** Prints the script's lines and does its tasks, until it has ended. Returns what made a task or the wait fail. */
-async function converse(cluster: Cluster, script: RunningScript, tasks: Tasks): Promise<unknown> {
+async function converse(
+  cluster: ProcedureSession,
+  script: RunningScript,
+  tasks: Tasks,
+): Promise<unknown> {
   const { output, environment } = cluster;
   let error: unknown;
   let lastStep: string | undefined;
@@ -102,7 +106,7 @@ async function converse(cluster: Cluster, script: RunningScript, tasks: Tasks): 
 
 /** Undefined if a move has ended without applying the program, which a plain `apply` then does. */
 async function finish(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   procedure: Procedure,
   tasks: Tasks,
 ): Promise<Outcome | undefined> {
@@ -117,7 +121,7 @@ async function finish(
 
 /** The script has printed its own error, and whether Milvus runs. */
 async function explainEnd(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   procedure: Procedure,
   error: unknown,
 ): Promise<Outcome> {

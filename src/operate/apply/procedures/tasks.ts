@@ -8,7 +8,7 @@ import type { Installer, Refusal } from "../installer.ts";
 import { withEarlierRemnants } from "../kubernetes/operator/remnants.ts";
 import type { Plan } from "../plan.ts";
 import { replaceDefaultPassword } from "../secrets/root-password.ts";
-import { type Cluster, type Procedure, readSettledPlan } from "./cluster.ts";
+import { type Procedure, type ProcedureSession, readSettledPlan } from "./cluster.ts";
 import type { Copy } from "./state.ts";
 import { noBaseline, takeBaseline } from "./verify.ts";
 
@@ -25,7 +25,7 @@ export class Refused extends Error {
 export class Tasks {
   baseline = noBaseline;
   hasInstalled = false;
-  readonly #cluster: Cluster;
+  readonly #cluster: ProcedureSession;
   readonly #procedure: Procedure;
   readonly #shown: Plan | undefined;
   /** The plan from before the script has applied anything. */
@@ -36,7 +36,7 @@ export class Tasks {
   /** When the script has begun to start Milvus. */
   #startedAt: number | undefined;
 
-  constructor(cluster: Cluster, procedure: Procedure, shown: Plan | undefined) {
+  constructor(cluster: ProcedureSession, procedure: Procedure, shown: Plan | undefined) {
     this.#cluster = cluster;
     this.#procedure = procedure;
     this.#shown = shown;

@@ -10,14 +10,14 @@ import { createRollingJob, findBackup } from "../../scripts/upgrade/rolling-job.
 import { restoreNotes, rollingNotes } from "../../scripts/upgrade/rolling-steps.ts";
 import type { Refusal } from "../installer.ts";
 import { findOverlays } from "../kubernetes/manifests/find-overlays.ts";
-import { applyCommand, type Cluster, type Decision, toRefuse, toRun } from "./cluster.ts";
+import { applyCommand, type Decision, type ProcedureSession, toRefuse, toRun } from "./cluster.ts";
 import { chooseOldVersion, refuseSecondCopy, settledCodes } from "./decisions.ts";
 import { withInstalledRoles } from "./jobs.ts";
 import { renderJob } from "./script-run.ts";
 import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
 
 /** Returns the upgrade that stops Milvus, and copies its data for a rollback. */
-export async function decideCopy(cluster: Cluster): Promise<Decision> {
+export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
   const { emitted, state, reader, installer } = cluster;
   const versions = await chooseVersions(cluster);
   if (versions.kind !== "versions") return versions;
@@ -74,7 +74,7 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
 }
 
 /** Returns the upgrade that replaces the roles one by one while Milvus runs. */
-export async function decideRolling(cluster: Cluster): Promise<Decision> {
+export async function decideRolling(cluster: ProcedureSession): Promise<Decision> {
   const { emitted, state, built, installer } = cluster;
   const { platform } = emitted;
   const versions = await chooseVersions(cluster);
@@ -131,14 +131,14 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
 }
 
 /** Returns why the cluster cannot take the program's version without a copy either. */
-export async function refuseInPlace(cluster: Cluster): Promise<Refusal | undefined> {
+export async function refuseInPlace(cluster: ProcedureSession): Promise<Refusal | undefined> {
   if (cluster.state.roles.every(({ version }) => version === undefined)) return undefined;
   const versions = await chooseVersions(cluster);
   return versions.kind === "refuse" ? versions.refusal : undefined;
 }
 
 async function chooseVersions(
-  cluster: Cluster,
+  cluster: ProcedureSession,
 ): Promise<{ kind: "versions"; from: string; to: string } | Decision> {
   const to = cluster.built.resolved.deployment.milvusVersion;
   const from = chooseOldVersion(cluster.state, to);
@@ -150,7 +150,7 @@ async function chooseVersions(
 }
 
 /** The program with the old version does not show a role that the same edit has removed. */
-function findOtherRoles({ emitted, state }: Cluster): ProcedureObstacle | undefined {
+function findOtherRoles({ emitted, state }: ProcedureSession): ProcedureObstacle | undefined {
   const installed = state.roles.map(({ role }) => role);
   const wanted = emitted.running.workloads.map(({ component }) => component);
   const gone = installed.filter((role) => role !== "cdc" && !wanted.includes(role));
@@ -159,7 +159,7 @@ function findOtherRoles({ emitted, state }: Cluster): ProcedureObstacle | undefi
     : { reason: `the cluster file no longer has ${listed(gone)}` };
 }
 
-function findOverlay({ host, built }: Cluster): ProcedureObstacle | undefined {
+function findOverlay({ host, built }: ProcedureSession): ProcedureObstacle | undefined {
   const [overlay] = built.view.values === undefined ? findOverlays(host, built) : [];
   return (
     overlay && { reason: `it would apply the roles without the Kustomize overlay ${overlay.file}` }

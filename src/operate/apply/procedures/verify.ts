@@ -81,7 +81,7 @@ export async function verifyResult(
   return "failed";
 }
 
-interface Verdict {
+interface Verification {
   readonly failure?: string;
   readonly lines: readonly string[];
 }
@@ -93,7 +93,7 @@ function judgeRows(
   before: Count,
   after: Count,
   { afterLoss = [restoreAdvice] }: Expectation,
-): Verdict {
+): Verification {
   const advice = "Count them with a Milvus client to check that none are missing.";
   if (before.kind === "unknown" || after.kind === "unknown")
     return { lines: [`warning: couldn't compare the rows before and after. ${advice}`] };
@@ -128,7 +128,10 @@ function describeChange({ before, after }: CountChange): string {
 }
 
 /** The logins are in the metadata, so a rollback brings the old ones back. */
-async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): Promise<Verdict> {
+async function judgeLogin(
+  session: Session,
+  { hadDefaultPassword }: Baseline,
+): Promise<Verification> {
   const { authorization, rootPassword } = session.built.resolved.deployment;
   const isDefault = await acceptsDefaultPassword(session);
   if (isDefault === undefined && authorization)

@@ -22,7 +22,7 @@ import { compilerFor, openProgram } from "../../scripts/upgrade/program.ts";
 import { rewrite, sameClusterIn } from "../../scripts/upgrade/rewrite.ts";
 import { type ClusterVersion, successorsAt } from "../../scripts/upgrade/versions.ts";
 import type { Refusal } from "../installer.ts";
-import { applyCommand, type Cluster } from "./cluster.ts";
+import { applyCommand, type ProcedureSession } from "./cluster.ts";
 import { findOldestVersion } from "./state.ts";
 
 export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "compile"> {
@@ -30,7 +30,12 @@ export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "c
 }
 
 /** Returns the program with a compiler for its edits. */
-export async function compileProgram({ host, planned, built, emitted }: Cluster): Promise<Program> {
+export async function compileProgram({
+  host,
+  planned,
+  built,
+  emitted,
+}: ProcedureSession): Promise<Program> {
   const file = built.resolved.origins.placeOf([]).source.name;
   const { operands: named, root } = planned.request;
   const operands = named.length === 1 ? named : [file];
@@ -54,7 +59,10 @@ export function withVersion(program: Program, version: string): ClusterVersion |
 }
 
 /** Returns a refusal with the next edit, if Milvus needs another version or other roles before that of the program. */
-export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusal | undefined> {
+export async function refuseLeap(
+  cluster: ProcedureSession,
+  from: string,
+): Promise<Refusal | undefined> {
   const to = cluster.built.resolved.deployment.milvusVersion;
   if (lineName(from) === lineName(to)) return undefined;
 
@@ -103,7 +111,7 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
 
 /** Returns the refusals. If a new default would move the data, the edit that keeps the old one comes first. */
 export async function withNextEdit(
-  cluster: Cluster,
+  cluster: ProcedureSession,
   refusals: readonly Refusal[],
 ): Promise<readonly Refusal[]> {
   const from = findOldestVersion(cluster.state.roles);
@@ -126,7 +134,10 @@ export async function withNextEdit(
  * Returns the lines that change, from the program as it is to the one that `milvusc upgrade` plans for the first step.
  * That program keeps the stores whose defaults would change. The list is empty if there is no such plan or edit.
  */
-async function describeNextEdit(cluster: Cluster, from: string): Promise<readonly string[]> {
+async function describeNextEdit(
+  cluster: ProcedureSession,
+  from: string,
+): Promise<readonly string[]> {
   const program = await compileProgram(cluster);
   const old = withVersion(program, from);
   if (old === undefined) return [];

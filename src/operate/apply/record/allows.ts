@@ -1,12 +1,15 @@
 /** Lets an `allow` accept one change. Its run may be repeated until it has ended well. */
+
 import { contentHash } from "../../../base/text/hash.ts";
 import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import type { Allowance } from "../../../compiler/model/schema.ts";
 import { allowanceKey } from "../../../review/changes/allow.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { labelOf } from "../../../review/changes/subject.ts";
+import type { Built } from "../../cluster/built.ts";
 import type { Summary, UsedAllow } from "./format.ts";
 import type { History } from "./history.ts";
+import type { Survey } from "./records.ts";
 
 export const singleUseCodes = [
   "data-left-behind",
@@ -62,4 +65,11 @@ function hashGoal({ stores, settings, workloads }: Summary): string {
     .filter(({ product }) => product !== "milvus")
     .map(({ image, variables }) => [image, variables]);
   return contentHash(JSON.stringify([stores, ofStores, settings[rootPasswordKey]]));
+}
+
+/** Returns whether the program has an `allow foreign-project` that no earlier run has had. */
+export function mayTakeOver({ resolved }: Built, { record, formerAllows = [] }: Survey): boolean {
+  return resolved.deployment.allowances
+    .filter(({ code }) => code === "foreign-project")
+    .some((allowance) => findUse(allowance, record?.allows ?? formerAllows) === undefined);
 }

@@ -1,8 +1,6 @@
 /** Defines `Records`: how a platform keeps the record, and what it has of a cluster's data. */
 
-import type { Built } from "../../cluster/built.ts";
 import type { Refusal } from "../codes/index.ts";
-import { findUse } from "./allows.ts";
 import type { Checkout, DataRecord, DiskSummary, Holder, Summary, UsedAllow } from "./format.ts";
 
 export interface Records {
@@ -124,11 +122,4 @@ export function findValidRecord(survey: Survey): DataRecord | undefined {
   const isSuccessor = ({ name, uid }: Location): boolean =>
     record.claims.some((claim) => claim.name === name && claim.uid !== uid);
   return existing.length > 0 && existing.every(isSuccessor) ? undefined : record;
-}
-
-/** Returns whether the program has an `allow foreign-project` that no earlier run has had. */
-export function mayTakeOver({ resolved }: Built, { record, formerAllows = [] }: Survey): boolean {
-  return resolved.deployment.allowances
-    .filter(({ code }) => code === "foreign-project")
-    .some((allowance) => findUse(allowance, record?.allows ?? formerAllows) === undefined);
 }

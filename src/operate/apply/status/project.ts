@@ -7,10 +7,11 @@ import { labelOf } from "../../cluster/docker/objects.ts";
 import { type Project, readLocation } from "../../cluster/docker/project.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Refusal } from "../installer.ts";
+import { mayTakeOver } from "../record/allows.ts";
 import { ProjectRecords } from "../record/docker.ts";
-import { mayTakeOver, refuseNamesake } from "../record/records.ts";
+import { refuseNamesake } from "../record/records.ts";
 import { refuseForeignProject, refuseOtherName } from "../record/renames.ts";
-import type { Inspected } from "./status.ts";
+import type { ReadableCluster } from "./status.ts";
 
 /**
  * Returns the project in which the files run, and throws if their project is somebody else's. `openAs` opens the same
@@ -20,7 +21,7 @@ export async function inspectProject(
   written: Project,
   host: Host,
   openAs: (name: string) => Promise<Project | undefined>,
-): Promise<Inspected> {
+): Promise<ReadableCluster> {
   const { location, containers, isFromHere } = await readLocation(written);
   if (location.kind === "foreign") fail(refuseForeignProject(written.name, location.origin));
 

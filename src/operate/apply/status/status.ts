@@ -11,7 +11,7 @@ import { findValidRecord, listDisks } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
 
 /** A cluster that is open for reading. */
-export interface Inspected extends Pick<Installer, "subject" | "tools" | "records"> {
+export interface ReadableCluster extends Pick<Installer, "subject" | "tools" | "records"> {
   /** What the cluster file deploys. */
   readonly view: ClusterView;
   /** Reads the containers, with as few calls as possible. */
@@ -47,7 +47,7 @@ export interface Data {
 }
 
 /** Returns the state of the cluster, and changes nothing. */
-export async function readStatus(cluster: Inspected): Promise<Status> {
+export async function readStatus(cluster: ReadableCluster): Promise<Status> {
   const [running, saved] = await Promise.all([cluster.readComponents(), cluster.records.read()]);
   const deployed = countDeployed(cluster.view, saved);
   const components = listComponents(running, deployed).filter(
@@ -109,7 +109,7 @@ function areStoresStarting({ at }: Running, components: readonly Component[]): b
 
 /** `docker compose down` and `helm uninstall` leave no saved state, so the disks count too. */
 async function chooseIdleState(
-  { view, records, tools }: Inspected,
+  { view, records, tools }: ReadableCluster,
   running: Running,
   stopped: readonly Component[],
 ): Promise<{ readonly state: State; readonly data?: Data }> {

@@ -11,7 +11,7 @@ import { contentOf } from "../../../review/repository/files/sources.ts";
 import {
   ambiguity,
   chooseContext,
-  type Deployment,
+  type FoundDeployment,
   readDeployment,
   type Workspace,
 } from "../deployment.ts";
@@ -42,7 +42,7 @@ export interface ProjectQuery {
 /** A project on one engine, with the files that it's compared with. */
 export interface FoundProject {
   readonly survey: Survey;
-  readonly deployment: Deployment | undefined;
+  readonly deployment: FoundDeployment | undefined;
   readonly place: string | undefined;
   /** Its containers. There are none if the project is somebody else's. */
   readonly own: readonly Inspected[];
@@ -51,7 +51,7 @@ export interface FoundProject {
 /** Returns the one of these deployments that has containers. Throws a `UsageError` if there are several, or nothing. */
 export async function findProject(
   workspace: Workspace,
-  all: readonly Deployment[],
+  all: readonly FoundDeployment[],
   query: ProjectQuery,
   open: OpenSession,
 ): Promise<FoundProject> {
@@ -81,7 +81,7 @@ export async function findProject(
 export async function surveyProject(
   workspace: Workspace,
   { engine, name }: Project,
-  deployment: Deployment | undefined,
+  deployment: FoundDeployment | undefined,
   open: OpenSession,
 ): Promise<FoundProject> {
   const survey = await surveyEngine(open, engine.program, engine.tools.environment.context);
@@ -89,13 +89,13 @@ export async function surveyProject(
 }
 
 /** Returns the project that the main file names. */
-export function projectOf(deployment: Deployment | undefined): string | undefined {
+export function projectOf(deployment: FoundDeployment | undefined): string | undefined {
   return resolvedOf(deployment?.view?.place.project);
 }
 
 function selectProject(
   survey: Survey,
-  deployment: Deployment | undefined,
+  deployment: FoundDeployment | undefined,
   place: string | undefined,
 ): FoundProject {
   const own = (survey.all ?? []).filter((container) => projectOrContainerName(container) === place);
@@ -105,7 +105,7 @@ function selectProject(
 async function locate(
   { host }: Workspace,
   survey: Survey,
-  deployment: Deployment | undefined,
+  deployment: FoundDeployment | undefined,
   query: ProjectQuery,
 ): Promise<FoundProject> {
   const { paths, cwd } = host;
@@ -224,7 +224,7 @@ async function startedFrom(
   workspace: Workspace,
   { own, deployment }: FoundProject,
   isNamed: boolean,
-): Promise<Deployment | undefined> {
+): Promise<FoundDeployment | undefined> {
   const { host } = workspace;
   const { paths, cwd } = host;
   const milvus = own.find(isMilvus);

@@ -5,14 +5,14 @@ import { engineCommands } from "../commands.ts";
 import { contextOptions } from "../context.ts";
 import type { MachineFacts, Observations } from "../observations/observations.ts";
 import { subject } from "../observations/skipped-checks.ts";
-import { type OpenSession, type Session, timeOf } from "../session.ts";
+import { type OpenSession, type ReadSession, timeOf } from "../session.ts";
 import type { Program } from "./choice.ts";
 import { idsAtOnce } from "./engine.ts";
 import { Info, isRootless, isSnap, runsAsUser, runsOn } from "./info.ts";
 import { type Inspected, InspectedList, isOneOff } from "./objects.ts";
 
 export interface Survey {
-  readonly session: Session;
+  readonly session: ReadSession;
   readonly platform: Observations["platform"];
   /** Undefined if they could not be listed. */
   readonly all: readonly Inspected[] | undefined;
@@ -70,7 +70,7 @@ export async function surveyEngine(
   };
 }
 
-async function listAll(session: Session): Promise<readonly Inspected[] | undefined> {
+async function listAll(session: ReadSession): Promise<readonly Inspected[] | undefined> {
   const listed = await session.run(engineCommands.list);
   session.note(subject("containers"), listed);
   if (listed.status !== 0) return undefined;

@@ -5,7 +5,7 @@ import { filled, insideCommands } from "../commands.ts";
 import type { Container } from "../observations/observations.ts";
 import { type Subject, skipped } from "../observations/skipped-checks.ts";
 import type { RootPassword } from "../root-password.ts";
-import { type RunOptions, type Session, timeOf } from "../session.ts";
+import { type ReadSession, type RunOptions, timeOf } from "../session.ts";
 
 export type Exec = (
   container: Container,
@@ -16,7 +16,7 @@ export type Exec = (
 /** What the questions to a cluster's containers share. */
 export interface Inside {
   readonly exec: Exec;
-  readonly session: Session;
+  readonly session: ReadSession;
   /** The containers that can run a further process. */
   readonly running: readonly Container[];
   /** The login that the user has given. */

@@ -4,9 +4,9 @@ import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { kubernetesCommands } from "../commands.ts";
 import { contextOptions } from "../context.ts";
-import { ambiguity, chooseContext, type Deployment } from "../deployment.ts";
+import { ambiguity, chooseContext, type FoundDeployment } from "../deployment.ts";
 import { parsed } from "../output.ts";
-import type { OpenSession, Session } from "../session.ts";
+import type { OpenSession, ReadSession } from "../session.ts";
 import { hasLoginHelper, kubeconfig } from "./login.ts";
 import type { Namespace } from "./namespace.ts";
 import { instanceNameOf } from "./pods.ts";
@@ -20,7 +20,7 @@ export interface NamespaceQuery {
 
 /** A namespace in one context, with the files that it's compared with. */
 export interface FoundNamespace {
-  readonly deployment: Deployment | undefined;
+  readonly deployment: FoundDeployment | undefined;
   readonly name: string;
   /** The Helm release, the operator's resource or the cluster. Without it, every Milvus of the namespace counts. */
   readonly release: string | undefined;
@@ -33,11 +33,11 @@ export interface FoundNamespace {
 
 /** Returns the namespace of the one deployment that fits the query. Throws a `UsageError` if several do. */
 export async function findNamespace(
-  all: readonly Deployment[],
+  all: readonly FoundDeployment[],
   query: NamespaceQuery,
   open: OpenSession,
 ): Promise<FoundNamespace> {
-  const placeIn = (deployment: Deployment | undefined, key: "namespace" | "release") =>
+  const placeIn = (deployment: FoundDeployment | undefined, key: "namespace" | "release") =>
     resolvedOf(deployment?.view?.place[key]);
   const fitting = all.filter((deployment) =>
     (["namespace", "release"] as const).every((key) => {
@@ -61,7 +61,7 @@ export async function findNamespace(
 }
 
 /** Generated manifests have no release, but a label that tells their pods from those of another Milvus. */
-function generatedInstanceOf(deployment: Deployment | undefined): string | undefined {
+function generatedInstanceOf(deployment: FoundDeployment | undefined): string | undefined {
   const isGenerated = readStamp(deployment?.files.main[0]?.text ?? "") !== undefined;
   return isGenerated && deployment?.view ? instanceNameOf(deployment.view) : undefined;
 }
@@ -69,7 +69,7 @@ function generatedInstanceOf(deployment: Deployment | undefined): string | undef
 /** Returns what `findNamespace` does, for a namespace that is open already. */
 export function describeNamespace(
   { name, instance, context }: Namespace,
-  deployment: Deployment | undefined,
+  deployment: FoundDeployment | undefined,
 ): FoundNamespace {
   const isContextNamed = context !== undefined;
   return { deployment, name, release: instance, context, isContextNamed, needsLogin: false };
@@ -80,14 +80,14 @@ export function openInNamespace(
   open: OpenSession,
   program: "kubectl" | "helm",
   { name, context, isContextNamed }: FoundNamespace,
-): Session {
+): ReadSession {
   const named = isContextNamed ? context : undefined;
   return open(program, [...contextOptions(program, named), `--namespace=${name}`]);
 }
 
 /** The context and namespace that kubectl uses by itself. This reads only its configuration. */
 async function currentContext(
-  session: Session,
+  session: ReadSession,
 ): Promise<{ context?: string | undefined; namespace?: string | undefined; needsLogin: boolean }> {
   const { output } = await session.run(kubernetesCommands.context);
   const { data: config = {} } = kubeconfig.safeParse(parsed(output));

@@ -13,7 +13,7 @@ import { containersOf } from "../../cluster/kubernetes/pods.ts";
 import { oneOrList } from "../../cluster/kubernetes/reader.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
-import type { Session } from "../../cluster/session.ts";
+import type { ReadSession } from "../../cluster/session.ts";
 import { identityOf } from "../../cluster/system.ts";
 import { hasCrashed, isYoungAfterRestart } from "../applications/failure.ts";
 import { applicationLines, createApplicationLog } from "../applications/log.ts";
@@ -47,7 +47,7 @@ const jobSeconds = 3600;
 
 /** `policies` are the network policies of Milvus' namespace, and `fronts` the names of its Services for clients. */
 export async function observeApplicationPods(
-  session: Session,
+  session: ReadSession,
   own: Namespace,
   policies: readonly KubeObject[],
   fronts: readonly string[],
@@ -84,7 +84,7 @@ function listClientNamespaces(policies: readonly KubeObject[]): readonly string[
   return [...new Set(names.filter((name) => typeof name === "string"))];
 }
 
-async function readNamespace(session: Session, name: string): Promise<Namespace> {
+async function readNamespace(session: ReadSession, name: string): Promise<Namespace> {
   const what = subject("applications", { namespace: name });
   const pods = await session.read(oneOrList(kinds.pod), what, kubernetesCommands.getIn, [
     "pods",
@@ -101,7 +101,10 @@ async function readNamespace(session: Session, name: string): Promise<Namespace>
   return { name, pods, services };
 }
 
-async function observeNamespace(session: Session, namespace: Namespace): Promise<ApplicationPods> {
+async function observeNamespace(
+  session: ReadSession,
+  namespace: Namespace,
+): Promise<ApplicationPods> {
   const now = session.machine.now();
   const candidates = namespace.pods
     .filter(({ metadata, status }) => !metadata.deletionTimestamp && status?.reason !== "Evicted")
@@ -159,7 +162,7 @@ function isReplica(one: Container, other: Container): boolean {
 }
 
 async function readConfigMaps(
-  session: Session,
+  session: ReadSession,
   namespace: string,
   specs: readonly ContainerSpec[],
 ): Promise<ConfigMaps> {
@@ -202,7 +205,7 @@ function readEnvironment(
   return { variables, hasUnreadVariables: sources.some(({ data }) => !data) || undefined };
 }
 
-async function readLog(session: Session, container: Container, namespace: string) {
+async function readLog(session: ReadSession, container: Container, namespace: string) {
   const reader = createApplicationLog(dialsOf(container));
   const values = [container.name, container.pod?.container ?? "", applicationLines, namespace];
   const options = { onLine: reader.add };

@@ -7,7 +7,7 @@ import { type Inspected, isOneOff, labelOf } from "../../cluster/docker/objects.
 import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { subject } from "../../cluster/observations/skipped-checks.ts";
-import type { Session } from "../../cluster/session.ts";
+import type { ReadSession } from "../../cluster/session.ts";
 import { identityOf, isBalancer, servesClients } from "../../cluster/system.ts";
 import { hasCrashed } from "../applications/failure.ts";
 import { applicationLines, createApplicationLog } from "../applications/log.ts";
@@ -95,7 +95,7 @@ export function chooseLogs(candidates: readonly Container[]): {
 export async function readApplicationLog(
   container: Container,
   raw: Inspected,
-  session: Session,
+  session: ReadSession,
 ): Promise<void> {
   // What `compose run` has left behind is no longer the application.
   if (isOneOff(raw) && container.state !== "running") return;

@@ -7,11 +7,11 @@ import { oneOrList } from "../../cluster/kubernetes/reader.ts";
 import type { Observations } from "../../cluster/observations/observations.ts";
 import { subject } from "../../cluster/observations/skipped-checks.ts";
 import { parsed } from "../../cluster/output.ts";
-import { type Session, timeOf } from "../../cluster/session.ts";
+import { type ReadSession, timeOf } from "../../cluster/session.ts";
 
 /** Returns undefined if the namespace stays, does not exist, or cannot be read. */
 export async function readDeletion(
-  session: Session,
+  session: ReadSession,
   namespace: string,
 ): Promise<Observations["deletion"]> {
   const ended = await session.run(kubernetesCommands.namespace, [namespace]);

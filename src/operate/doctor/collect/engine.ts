@@ -30,7 +30,7 @@ import { subject } from "../../cluster/observations/skipped-checks.ts";
 import { parsed } from "../../cluster/output.ts";
 import { procedureOnEngine } from "../../cluster/procedures.ts";
 import { type RootPassword, readRootPassword } from "../../cluster/root-password.ts";
-import { limits, type Session } from "../../cluster/session.ts";
+import { limits, type ReadSession } from "../../cluster/session.ts";
 import { settingIn } from "../../cluster/settings.ts";
 import { identityOf, isBalancer, servesClients, systemOf } from "../../cluster/system.ts";
 import type { LogChoice } from "../diagnosis.ts";
@@ -196,13 +196,16 @@ async function findRootPassword(
   return isOwnProject ? password : undefined;
 }
 
-async function inspectImages(references: string[], session: Session): Promise<readonly Image[]> {
+async function inspectImages(
+  references: string[],
+  session: ReadSession,
+): Promise<readonly Image[]> {
   return (
     (await session.read(ImageList, subject("images"), engineCommands.images, [references])) ?? []
   );
 }
 
-async function composeVersionOf(session: Session): Promise<string | undefined> {
+async function composeVersionOf(session: ReadSession): Promise<string | undefined> {
   const { status, output } = await session.run(engineCommands.composeVersion);
   if (status === 0) return output.trim().split("\n").at(-1);
   return typeof status === "number" ? "none" : undefined;
@@ -210,7 +213,7 @@ async function composeVersionOf(session: Session): Promise<string | undefined> {
 
 async function volumesOf(
   view: View | undefined,
-  session: Session,
+  session: ReadSession,
 ): Promise<MachineFacts["volumes"]> {
   const disks =
     view?.stores.flatMap((one) => one.disks).filter(({ kind }) => kind === "volume") ?? [];
@@ -227,7 +230,7 @@ async function volumesOf(
 async function absentImagesOf(
   view: View | undefined,
   members: readonly Container[],
-  session: Session,
+  session: ReadSession,
 ): Promise<string[] | undefined> {
   if (members.length === 0) return undefined;
   const lacking = view?.workloads.filter(
@@ -256,7 +259,7 @@ interface Event {
 async function readEnds(
   members: readonly Container[],
   idOf: (one: Container) => string,
-  session: Session,
+  session: ReadSession,
 ): Promise<void> {
   const ended = await session.run(engineCommands.events);
   session.note(subject("engine-events"), ended);

@@ -4,9 +4,9 @@ import { loginctlCommands, systemctlCommands } from "../../cluster/commands.ts";
 import type { Survey } from "../../cluster/docker/survey.ts";
 import { isBefore } from "../../cluster/docker/versions.ts";
 import { type EngineHost, startingUnits } from "../../cluster/observations/host.ts";
-import type { Session } from "../../cluster/session.ts";
+import type { ReadSession } from "../../cluster/session.ts";
 
-type Open = (program: string, options: readonly string[]) => Session;
+type Open = (program: string, options: readonly string[]) => ReadSession;
 type Properties = Readonly<Record<string, string | undefined>>;
 
 /** Returns undefined for an engine on another host or in a virtual machine. */

@@ -21,11 +21,11 @@ import {
 import type { Isolation } from "../../cluster/observations/isolation.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
-import type { Session } from "../../cluster/session.ts";
+import type { ReadSession } from "../../cluster/session.ts";
 import { identityOf, servesClients } from "../../cluster/system.ts";
 import { canRunCommands } from "./inside/inside.ts";
 
-export interface Surroundings {
+export interface IsolationSubject {
   readonly namespace: string;
   /** The pods of the cluster, and their containers. */
   readonly pods: readonly Pod[];
@@ -34,7 +34,7 @@ export interface Surroundings {
   readonly policies: readonly KubeObject[];
   readonly writtenPolicies: readonly KubeObject[];
   readonly exec: Exec;
-  readonly session: Session;
+  readonly session: ReadSession;
 }
 
 interface Member {
@@ -54,7 +54,9 @@ const etcdPort = 2379;
 const proxyInternalPort = 19529;
 
 /** Returns undefined if the cluster has no policies of its own. */
-export async function observeIsolation(surroundings: Surroundings): Promise<Isolation | undefined> {
+export async function observeIsolation(
+  surroundings: IsolationSubject,
+): Promise<Isolation | undefined> {
   const { pods, containers, policies, writtenPolicies, session } = surroundings;
   const isOurs = (policy: KubeObject): boolean =>
     findSame(writtenPolicies, policy) !== undefined ||
@@ -115,7 +117,7 @@ function findAdmissions(
 async function tryForbidden(
   members: readonly Member[],
   policies: readonly Policy[],
-  { namespace, exec }: Surroundings,
+  { namespace, exec }: IsolationSubject,
 ): Promise<NonNullable<Isolation["probe"]> | string> {
   const isForbidden = (direction: "Ingress" | "Egress", { from, to, port }: Attempt): boolean =>
     from !== to && forbids(policies, direction, { from: from.pod, to: to.pod, port }, namespace);

@@ -38,7 +38,7 @@ import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
 import { parsed } from "../../cluster/output.ts";
 import { procedureInNamespace } from "../../cluster/procedures.ts";
 import { type RootPassword, readRootPassword } from "../../cluster/root-password.ts";
-import { limits, type Session, timeOf } from "../../cluster/session.ts";
+import { limits, type ReadSession, timeOf } from "../../cluster/session.ts";
 import { identityOf, nameOf, systemOf } from "../../cluster/system.ts";
 import type { LogChoice } from "../diagnosis.ts";
 import { createDigest, linesFor } from "../logs.ts";
@@ -70,7 +70,7 @@ export interface Request {
 }
 
 export async function observeKubernetes(
-  session: Session,
+  session: ReadSession,
   { platform, namespace, release, files, view, token, filePassword, logs = "all" }: Request,
 ): Promise<Collected> {
   const list = <T>(
@@ -373,7 +373,7 @@ function eventsOf(
     .slice(-200);
 }
 
-async function secretsOf(pods: readonly Pod[], session: Session): Promise<readonly string[]> {
+async function secretsOf(pods: readonly Pod[], session: ReadSession): Promise<readonly string[]> {
   const specs = pods.flatMap(({ spec }) => [
     ...(spec?.containers ?? []),
     ...(spec?.initContainers ?? []),

@@ -10,14 +10,14 @@ import { absolutePath } from "../../cluster/docker/running-view.ts";
 import type { Survey } from "../../cluster/docker/survey.ts";
 import type { Container, Files, MachineFacts } from "../../cluster/observations/observations.ts";
 import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
-import type { Session } from "../../cluster/session.ts";
+import type { ReadSession } from "../../cluster/session.ts";
 import { identityOf, isBalancer } from "../../cluster/system.ts";
 import { holdsData } from "./inside/inside.ts";
 
 /** Fills in `answers` of the ports that the proxies and balancers of a working Milvus publish. */
 export async function knockAtPorts(
   members: readonly Container[],
-  { machine }: Session,
+  { machine }: ReadSession,
 ): Promise<void> {
   const proxies = members.filter(({ clientPort }) => clientPort !== undefined);
   if (proxies.length === 0) return;

@@ -17,7 +17,7 @@ import type { Container, Objects } from "../../cluster/observations/observations
 import type { PodPlace, UnreadyNode, VolumeReach } from "../../cluster/observations/placement.ts";
 import { subject } from "../../cluster/observations/skipped-checks.ts";
 import { parsed } from "../../cluster/output.ts";
-import { type Session, timeOf } from "../../cluster/session.ts";
+import { type ReadSession, timeOf } from "../../cluster/session.ts";
 
 /** Returns where the pod runs, and where it could. `nodes` is undefined if they could not be listed. */
 export function locatePod({ spec = {} }: Pod, nodes: readonly Node[] | undefined): PodPlace {
@@ -49,7 +49,7 @@ function readinessChangeOf(node: Node | undefined): number | undefined {
 export async function readBudgets(
   containers: readonly Container[],
   pods: readonly Pod[],
-  session: Session,
+  session: ReadSession,
 ): Promise<void> {
   if (!containers.some(({ pod }) => pod?.place?.isCordoned)) return;
 
@@ -147,7 +147,7 @@ export function selectMovableClaims(
 export async function readVolumes(
   claims: Objects["claims"],
   nodes: readonly Node[],
-  session: Session,
+  session: ReadSession,
 ): Promise<void> {
   const names = claims.flatMap(({ volume }) => volume ?? []);
   if (names.length === 0) return;

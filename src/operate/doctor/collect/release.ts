@@ -8,14 +8,14 @@ import { history, isReleaseAbsent, withoutNullValues } from "../../cluster/helm/
 import { type Release, valueDifferences } from "../../cluster/observations/release.ts";
 import { skipped, subject } from "../../cluster/observations/skipped-checks.ts";
 import { parsed } from "../../cluster/output.ts";
-import { type Session, timeOf } from "../../cluster/session.ts";
+import { type ReadSession, timeOf } from "../../cluster/session.ts";
 
 /** To Helm, this revision is the latest. */
 const latestRevision = 0;
 
 /** `view` is that of the values. Undefined if Helm tells nothing: the session's gaps then say why. */
 export async function observeRelease(
-  session: Session,
+  session: ReadSession,
   name: string,
   view: View | undefined,
 ): Promise<Release | undefined> {
@@ -49,7 +49,7 @@ export async function observeRelease(
 }
 
 async function compareValues(
-  session: Session,
+  session: ReadSession,
   revision: readonly [release: string, number: number],
   view: View,
 ): Promise<Release["differences"]> {

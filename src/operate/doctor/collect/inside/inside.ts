@@ -8,7 +8,7 @@ import type { Inside } from "../../../cluster/inside/fetch.ts";
 import type { Client } from "../../../cluster/inside/rest-api.ts";
 import type { Container, Observations } from "../../../cluster/observations/observations.ts";
 import { subject } from "../../../cluster/observations/skipped-checks.ts";
-import type { Session } from "../../../cluster/session.ts";
+import type { ReadSession } from "../../../cluster/session.ts";
 import { identityOf, nameOf, servesClients, storeOf } from "../../../cluster/system.ts";
 import { loadingRoleOf } from "../../evidence/room.ts";
 import { askClientPort, askCollections, askMetricsPort, type FindDatabases } from "./ask-milvus.ts";
@@ -29,7 +29,7 @@ export interface Collected {
   readonly secrets: readonly string[];
   /** Missing if Milvus has answered no request. */
   readonly client: Client | undefined;
-  readonly session: Session;
+  readonly session: ReadSession;
 }
 
 /** A further process in a container with less memory than this could make the kernel end it. */

@@ -15,7 +15,7 @@ import {
   scratchTimeOf,
 } from "../../../cluster/inside/rest-api.ts";
 import type { Container, Reads } from "../../../cluster/observations/observations.ts";
-import type { Session } from "../../../cluster/session.ts";
+import type { ReadSession } from "../../../cluster/session.ts";
 import { identityOf } from "../../../cluster/system.ts";
 import type { Caller } from "./grpc.ts";
 import { listLoads, readCopies } from "./read-copies.ts";
@@ -54,7 +54,7 @@ interface Look {
 /** `isRecovering`: a query node has started lately, so any collection may lack the segments of its predecessor. */
 export async function readCollections(
   { client, call, ...connection }: Connection,
-  session: Session,
+  session: ReadSession,
   isRecovering: boolean,
   otherwise: ListDatabases,
 ): Promise<Reads> {
@@ -75,7 +75,7 @@ export async function readCollections(
 }
 
 /** Returns the last look. A load gets a few seconds to end, and a failure a second attempt. */
-async function readUntilSteady(reader: Reader, { machine }: Session): Promise<Look> {
+async function readUntilSteady(reader: Reader, { machine }: ReadSession): Promise<Look> {
   const end = machine.now() + readLimits.loadingSeconds;
   const first = await readOnce(reader);
 

@@ -14,7 +14,7 @@ import {
   scratchTimeOf,
 } from "../../../cluster/inside/rest-api.ts";
 import type { Write, WriteStep } from "../../../cluster/observations/observations.ts";
-import type { Session } from "../../../cluster/session.ts";
+import type { ReadSession } from "../../../cluster/session.ts";
 
 export const writeLimits = {
   requestSeconds: 30,
@@ -27,7 +27,7 @@ export const writeLimits = {
 
 type Ask = (request: Request) => Promise<Result>;
 
-export async function tryWrite(client: Client, session: Session): Promise<Write> {
+export async function tryWrite(client: Client, session: ReadSession): Promise<Write> {
   const { api, send } = client;
   const ask: Ask = async (request) => {
     session.extend(writeLimits.requestSeconds + 10);
@@ -63,7 +63,7 @@ function stepsFor(
   { api }: Client,
   scratch: Collection,
   ask: Ask,
-  { machine }: Session,
+  { machine }: ReadSession,
 ): readonly (readonly [name: WriteStep["name"], run: () => Promise<Result>])[] {
   /** Repeats a request until its answer shows that Milvus has finished. `otherwise` says that it has not. */
   const until = async (

@@ -2,7 +2,7 @@
 
 import type { Send } from "../../../cluster/inside/rest.ts";
 import { readLimits } from "../../../cluster/inside/rest-api.ts";
-import type { Session } from "../../../cluster/session.ts";
+import type { ReadSession } from "../../../cluster/session.ts";
 import type { Caller } from "./grpc.ts";
 
 type Ask<Question, Answer> = (
@@ -10,14 +10,14 @@ type Ask<Question, Answer> = (
   seconds: number,
 ) => Promise<readonly Answer[]>;
 
-export function sendInTurns(send: Send, session: Session): Send {
+export function sendInTurns(send: Send, session: ReadSession): Send {
   return inTurns(send, readLimits.collections, session, ({ kind, text, isLate }) =>
     kind === "unasked" || isLate ? { kind: "unasked", text } : undefined,
   );
 }
 
 /** A collection takes two calls. */
-export function callInTurns(call: Caller, session: Session): Caller {
+export function callInTurns(call: Caller, session: ReadSession): Caller {
   return inTurns(call, 2 * readLimits.collections, session, (answer) =>
     "error" in answer && answer.code === undefined ? answer : undefined,
   );
@@ -30,7 +30,7 @@ export function callInTurns(call: Caller, session: Session): Caller {
 function inTurns<Question, Answer>(
   ask: Ask<Question, Answer>,
   size: number,
-  session: Session,
+  session: ReadSession,
   forTheRest: (last: Answer) => Answer | undefined,
 ): Ask<Question, Answer> {
   return async (questions, seconds) => {
