@@ -1,6 +1,7 @@
 /** What `diff` and `check` say about the fields of the newest chart and operator. */
 import { expect, test } from "vitest";
 import { check, diff } from "../../../src/index.ts";
+import { milvusc } from "../../support/command-line.ts";
 
 const values = (chart, text = "", milvus = "2.6.28") => ({
   name: "values.yaml",
@@ -73,6 +74,12 @@ test("a chart that only rewrites its templates restarts nothing", async () => {
   expect(changes.filter(({ rank }) => rank !== "nothing")).toEqual([]);
 });
 
+test("a value that only the newer chart reads restarts its pods", async () => {
+  const labels = "mixCoordinator: { labels: { tier: one } }";
+  const changes = await changesBetween(values("5.0.35", labels), values("5.0.36", labels));
+  expect(changes).toMatchObject([{ object: "mixCoordinator" }]);
+});
+
 test.each([
   ["{ name: east, replicas: 3 }", false],
   ["{ name: east, replicas: 1, nodeSelector: { zone: a } }", true],
@@ -100,4 +107,21 @@ test("Pulsar 4 is reported as unread, and only a known chart is said to ignore i
   expect(await codesFor("5.0.38")).toContain("unknown-chart-key");
   const codes = await codesFor("5.0.39");
   for (const code of ["unknown-chart-key", "loopback-external"]) expect(codes).not.toContain(code);
+
+  const move = await codesBetween(values("5.0.39"), values("5.0.39", text));
+  expect(move).toContain("unknown-data");
+  expect(move).not.toContain("removed-component");
+});
+
+test("`import` keeps a role's groups as overrides", async () => {
+  const group = (name) =>
+    `{ name: ${name}, extraEnv: [{ name: MILVUS_SERVER_LABEL_RESOURCE_GROUP, value: ${name} }] }`;
+  const { text } = values("5.0.38", `queryNode: { groups: [${group("hot")}, ${group("cold")}] }`);
+  const { exit, errors, files } = await milvusc(["import", "values.yaml", "--out", "a.mvs"], {
+    files: { "values.yaml": text },
+  });
+
+  expect(exit, errors).toBe(0);
+  const { "values.yaml": _, ...written } = files;
+  expect(Object.values(written).join()).toContain("cold");
 });

@@ -104,7 +104,11 @@ function isSameSetting(old: unknown, now: unknown, isListed: boolean): boolean {
 }
 
 function describeEdit(sides: Sides, path: Path): ChartEdit {
+  const isReadByAny = sides.some(({ chart }) => chart.reads(...path));
   const [before, after] = sides.map((side) => {
+    // The value may be written on both sides, and only take effect with one of the charts.
+    if (changesChart(sides) && isReadByAny && !side.chart.reads(...path)) return undefined;
+
     const value = effectiveValue(side, path);
     const isEmptyDefault = value === "" && side.values.take(...path) === undefined;
     return isEmptyDefault ? undefined : (value ?? defaultVariables(path));

@@ -162,7 +162,13 @@ export function findRemovedComponents(
   // If an upgrade needs the coordinators merged into mixcoord first, advice to remove them would be premature. The
   // change `skipped-merge` reports that case.
   if (!isOptional && unmergedRoles(comparison).length > 0) return [];
-  const gone = components.filter((one) => one.after.length === 0 && one.isOptional === isOptional);
+  // A chart that milvusc doesn't know may run the same store under another key, as it does for Pulsar 4.
+  const mayStay = after.nearestChart
+    ? comparison.unknown.flatMap((one) => one.before.workloads)
+    : [];
+  const gone = components
+    .filter((one) => one.after.length === 0 && one.isOptional === isOptional)
+    .filter(({ before }) => !before.some(({ name }) => mayStay.includes(name)));
   const recipe = old.mode === after.mode ? [] : ["See `milvusc explain moving-data`."];
   return gone.map(({ name, before }) => ({
     ...about(namesOf(before), "will be removed from the deployment"),

@@ -32,6 +32,10 @@ import { argumentFor } from "./passwords.ts";
  * `group` would put a node into another group than today.
  */
 export function withGroupsApart(view: View): View {
+  // On Helm, `group` becomes `replicaResourceGroups`, so a role's own `groups` stay among the overrides.
+  const hasOwnGroups = view.workloads.some(({ groups }) => groups?.some(({ node }) => node));
+  if (view.target === "helm" && hasOwnGroups) return view;
+
   const all = view.workloads.flatMap(byResourceGroup);
   const grouped = all.filter((one) => resourceGroupOf(one) !== undefined);
   // Milvus chooses the group of a query node without a label. A program would keep it in the default group.
