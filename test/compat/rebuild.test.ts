@@ -70,6 +70,12 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
       expect(ran.errors).toContain("error[changed-meaning]");
       ran = await milvuscOn(host, [...build, "--fix"]);
     }
+    const restartsLog = ran.errors.includes("error[unsafe-store-restart]");
+    if (restartsLog && releasesThatRestartStores.includes(release)) {
+      const allow = '$& allow manual-step "Milvus is stopped";';
+      host.writeFile("main.mvs", ran.files["main.mvs"].replace(/^cluster .*?</m, allow));
+      ran = await milvuscOn(host, build);
+    }
     expect(ran.exit, ran.errors).toBe(0);
     if (release !== firstRelease) {
       const fixed = createMemoryHost({ files: { ...files, "main.mvs": ran.files["main.mvs"] } });

@@ -9,7 +9,9 @@ import { built, diffOn, distributed } from "./support.ts";
 
 function frozen(name: string, target: string, edit = (text: string) => text) {
   const { files } = programs.find((one) => one.release === firstRelease && one.name === name);
-  const host = createMemoryHost({ files: { ...files, "main.mvs": edit(files["main.mvs"]) } });
+  // The update restarts the MinIO that has Woodpecker's log.
+  const text = files["main.mvs"].replace("woodpecker;", '$& allow manual-step "stopped";');
+  const host = createMemoryHost({ files: { ...files, "main.mvs": edit(text) } });
   const build = (...more: string[]) =>
     milvuscOn(host, ["build", "main.mvs", "--target", target, "--out", target, ...more]);
   return { host, build, files: host.files() };
