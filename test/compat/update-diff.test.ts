@@ -35,13 +35,16 @@ describe.each([
   [release18, "standalone", "k8s", false],
   [release18, "woodpecker", "compose", true],
   [release18, "production", "helm", true],
+  [release18, "production", "helm", false],
   [release18, "one-line", "operator", false],
   [lastRelease, "production", "helm", true],
   [lastRelease, "one-line", "compose", false],
-])("%s, %s for %s", (release, name, target, hasOut) => {
+])("%s, %s for %s, with `out`: %s", (release, name, target, hasOut) => {
   test("the update and its revert", async () => {
     const repository = createFrozenRepository(release, name, target, hasOut);
-    const against = [".", "--against", "HEAD", "--target", target];
+    const against = [".", "--against", "HEAD"];
+    // Without any `target` block, the committed files show the target.
+    if (name !== "one-line") against.push("--target", target);
     cpSync(join(repository.top, target), join(repository.top, "old"), { recursive: true });
 
     const build = ["build", "main.mvs", "--target", target, "--out", target, "--fix"];
@@ -49,6 +52,7 @@ describe.each([
     repository.git("add", "--all");
     const updated = await changesOf(repository, "old", target);
     expect(await changesOf(repository, ...against)).toEqual(updated);
+    expect(await changesOf(repository, target, "--against", "HEAD")).toEqual(updated);
     expect(await changesOf(repository, "main.mvs", ...against.slice(1))).toEqual(updated);
 
     // If the update has rewritten nothing, there is nothing to revert.

@@ -72,7 +72,7 @@ export const diff: Command = {
     trackedOption,
     targetsOption(
       "the output format to compare (default: the `target` blocks with `out`, or else all `target` blocks, or " +
-        "else compose)",
+        "else those of the committed files, or else compose)",
     ),
     { name: "cluster", value: "NAME", summary: "compare only this cluster" },
     failOnOption,

@@ -56,7 +56,7 @@ export interface ComparisonRequest {
   /** The output folder of each cluster and target, if the programs have `out` settings. Replaces `outputFolders`. */
   readonly clusterOutputs?: readonly OutputPlacement[] | undefined;
   /** Set by `diff --against`: replaces generated files by the committed ones, if another release wrote those. */
-  readonly withBuiltFiles?: (pair: SnapshotPair) => SnapshotPair;
+  readonly withBuiltFiles?: (pair: SnapshotPair) => Promise<SnapshotPair>;
   /** Set by `build`, where `cluster` and `targets` decide about subfolders. Otherwise they only select. */
   readonly isBuild?: boolean;
   /** The arguments for printed `milvusc build` commands. The comparison adds `--cluster` and `--target`. */
@@ -107,7 +107,7 @@ export async function compareVersions(
     const options = { ...selection, ...request.rebuild.options };
     const out = outOf(pair.after ?? pair.before, request);
     const difference = await comparePair(
-      await withSamePlaceholders(request.withBuiltFiles?.(pair) ?? pair),
+      await withSamePlaceholders((await request.withBuiltFiles?.(pair)) ?? pair),
       { ...request.rebuild, options, out },
       earlier,
       request.loadPlatform,

@@ -7,6 +7,7 @@
 import type { Notice } from "../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
+import { isEdited, readStamp } from "../../../compiler/emit/stamp.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { deploysMilvus } from "../../../compiler/read/find/signs.ts";
 import type { Difference } from "../../changes/difference.ts";
@@ -102,7 +103,8 @@ export async function withEdits(
       entry.coverage === "as values" && (values[index] ?? []).some((span) => isAt(entry, span))
     );
   };
-  const isCompared = ({ entries }: InputEdit) =>
+  const generated = await listGeneratedFiles(trees);
+  const isReadOnBothSides = ({ entries }: InputEdit) =>
     entries !== undefined && isRead(entries.before, 0) && isRead(entries.after, 1);
   // Values for Milvus outside the searched folder may be a separate deployment, so their edits raise no alarm here.
   const limitedToSearch = (edit: InputEdit): InputEdit => {
@@ -115,6 +117,9 @@ export async function withEdits(
   };
   return deployments.map((deployment) => {
     const [old, now] = deployment.sides;
+    // What milvusc has generated has no unknown effect.
+    const isCompared = (edit: InputEdit) =>
+      generated.get(edit.file) === deployment.difference.target || isReadOnBothSides(edit);
     const pairs =
       old.subjects.length * now.subjects.length > 0 ? pairInputs(old.inputs, now.inputs) : [];
     const all = pairs.flatMap((pair) => editsOf(trees, pair, now.inputs, weighEditsOf(now)));
@@ -138,6 +143,29 @@ export async function withEdits(
       warnings: objects.flatMap(({ warnings }) => warnings),
     };
   });
+}
+
+/** Returns the target of each changed file that is as `build` wrote it, on each side that has the file. */
+async function listGeneratedFiles(trees: OldAndNewFileTrees): Promise<ReadonlyMap<string, string>> {
+  const isAsBuilt = async (tree: Tree, id: string): Promise<boolean> => {
+    const text = tree.source(tree.pathOf(id))?.text;
+    if (text === undefined) return true;
+
+    const stamp = readStamp(text);
+    return stamp !== undefined && !(await isEdited({ path: id, text }, stamp));
+  };
+
+  const targets = new Map<string, string>();
+  for (const tree of trees)
+    for (const { name, text } of tree.landmarks.emitted) {
+      const id = tree.changed.get(tree.absolute(name))?.id;
+      if (id === undefined || targets.has(id)) continue;
+
+      const target = readStamp(text)?.target;
+      if (target && (await isAsBuilt(trees[0], id)) && (await isAsBuilt(trees[1], id)))
+        targets.set(id, target);
+    }
+  return targets;
 }
 
 /** Tells whether an input on both sides is about Milvus. For a store or another file, the first link has a name. */

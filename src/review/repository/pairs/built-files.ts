@@ -11,18 +11,23 @@ import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { toolVersion } from "../../../base/version.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { originalsIn } from "../../changes/files/folder.ts";
 import type { SnapshotPair } from "../../changes/files/pairing.ts";
-import { type Snapshot, sourcesOf } from "../../changes/files/snapshot.ts";
+import { type Snapshot, sourcesOf, treeOf } from "../../changes/files/snapshot.ts";
+import type { DiffSide } from "../../changes/files/versions.ts";
 import { mainFiles } from "../../guard/earlier/on-disk.ts";
 import { isYamlName, readFolder } from "../files/folders.ts";
 import { contentOf } from "../files/sources.ts";
 import type { Session } from "../session.ts";
 
 /** Returns the pair with the committed files on each side that this release may not reproduce. */
-export function withBuiltFiles({ git, disk, root }: Session, pair: SnapshotPair): SnapshotPair {
+export async function withBuiltFiles(
+  { git, disk, root }: Session,
+  pair: SnapshotPair,
+): Promise<SnapshotPair> {
   const { before, after } = pair;
   if (git === undefined || !before?.resolved || !after?.resolved) return pair;
 
@@ -36,11 +41,20 @@ export function withBuiltFiles({ git, disk, root }: Session, pair: SnapshotPair)
   const now = readBuiltFiles(disk, git, after, root);
   const [earlier, later] = [sourcesOf(old), now ? sourcesOf(now) : []];
   const written = later.filter(({ text }) => !earlier.some((file) => file.text === text));
-  if (now && written.some(isFromOtherRelease)) return { ...pair, before: old, after: now };
+  if (now && written.some(isFromOtherRelease))
+    return { before: await parsed(old), after: await parsed(now) };
 
   // The new cluster file also has the edits that nobody has built yet.
   const isChanged = isEdited || written.length > 0;
-  return isChanged && earlier.some(isFromOtherRelease) ? { ...pair, before: old } : pair;
+  return isChanged && earlier.some(isFromOtherRelease)
+    ? { before: await parsed(old), after }
+    : pair;
+}
+
+/** The search for inputs expects trees, as generated files are. A file with errors stays text, and is reported later. */
+async function parsed(snapshot: Snapshot): Promise<Snapshot> {
+  const files = sourcesOf(snapshot).map(async (source) => (await treeOf(source)).value ?? source);
+  return { ...snapshot, files: await Promise.all(files) };
 }
 
 function isFromOtherRelease({ text }: SourceFile): boolean {
@@ -72,19 +86,38 @@ function readBuiltFiles(
 
 /** Without `out`, the headers of the committed files tell which cluster file they came from. */
 function findOutputFolder(host: Files, git: Commit, generated: Snapshot): string | undefined {
-  const { cluster, target, resolved, baseFolder, folder } = generated;
+  const { target, resolved, baseFolder, folder } = generated;
   if (resolved === undefined) return undefined;
   if (baseFolder && outOf(resolved.deployment, target) !== undefined)
     return baseFolder.prefix + folder || ".";
 
+  const main = listMainFilesOf(host, git, resolved).find(({ stamp }) => stamp.target === target);
+  return main && host.paths.dirname(main.path);
+}
+
+function listMainFilesOf(host: Files, git: Commit, { deployment, origins }: Resolved) {
   const { paths, cwd } = host;
-  const program = paths.resolve(cwd, resolved.origins.placeOf([]).source.name);
-  const main = searchMainFiles(git).find((path) => {
+  const program = paths.resolve(cwd, origins.placeOf([]).source.name);
+  return searchMainFiles(git).flatMap((path) => {
     const stamp = readStamp(contentOf(host, path) ?? "");
-    if (stamp?.cluster !== cluster || stamp.target !== target) return false;
+    if (stamp?.cluster !== deployment.name) return [];
 
     const out = paths.resolve(cwd, path, (stamp.path ?? "file").replace(/[^/]+/g, ".."));
-    return paths.resolve(out, stamp.source) === program;
+    return paths.resolve(out, stamp.source) === program ? { path, stamp } : [];
   });
-  return main && paths.dirname(main);
+}
+
+/** Returns the targets of `--target`. For cluster files without a `target` block, it falls back on the committed ones. */
+export function chooseTargets(
+  { git, targets }: Session,
+  sides: readonly DiffSide[],
+): readonly string[] {
+  const [before = [], after = []] = sides.map((side) => ("prefix" in side ? [] : side));
+  const hasBlock = [...before, ...after].some(
+    ({ deployment }) => Object.keys(deployment.targets).length > 0,
+  );
+  if (git === undefined || targets.length > 0 || hasBlock || after.length === 0) return targets;
+
+  const built = before.flatMap((cluster) => listMainFilesOf(git, git, cluster));
+  return [...new Set(built.map(({ stamp }) => stamp.target))];
 }

@@ -17,7 +17,7 @@ import { targetEntries } from "../../targets.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
 import type { OutputLocations, Session, Versions } from "../session.ts";
-import { withBuiltFiles } from "./built-files.ts";
+import { chooseTargets, withBuiltFiles } from "./built-files.ts";
 import { placeAtFluxFolder, placeAtInstalledOutput, placeInOwnFolders } from "./out-folders.ts";
 
 const notice = defineNotices({
@@ -33,7 +33,7 @@ type Program = readonly Resolved[];
 export type Compared = Result<readonly Difference[]>;
 
 export async function compare(session: Session, versions: Versions): Promise<Compared> {
-  const { disk, projects, targets, cluster, root } = session;
+  const { disk, projects, cluster, root } = session;
   const { before, after, outputFolders, clusterOutputs } = await withBaseFolders(session, versions);
   const output = "prefix" in before ? before : outputFolders?.[1];
   const out = output?.prefix.slice(0, -1) || ".";
@@ -41,7 +41,7 @@ export async function compare(session: Session, versions: Versions): Promise<Com
   const { value, diagnostics } = await compareVersions(before, after, {
     entries: targetEntries,
     loadPlatform: session.loadPlatform,
-    targets,
+    targets: chooseTargets(session, [before, after]),
     cluster,
     outputFolders,
     clusterOutputs,
