@@ -4,7 +4,7 @@ import { program, targets, World } from "../operate/apply/world.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const block = 'context "admin@prod"';
-const backup = `backup "0 2 * * *" { to s3 "objects.test:443" { bucket "dumps"; credentials secret keys } }`;
+const backup = `backup { to s3 "objects.test:443" { bucket "dumps"; credentials secret keys } }`;
 
 const build = (text: string, ...words: string[]) =>
   milvusc(["build", ...words], { files: { "cluster.mvs": text } });

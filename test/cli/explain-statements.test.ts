@@ -87,13 +87,15 @@ describe("writing a default value changes nothing", () => {
     "storage credentials keys": 'storage minio { credentials secret "b" { … } }',
     "external credentials keys":
       'external s3 "s3.example.com:443" { bucket demo; credentials secret "b" { … } }',
+    "external tls verify":
+      'external s3 "s3.example.com:443" { bucket demo; credentials secret b; tls on { ca secret c; … } }',
     "authorization management": "authorization on { root secret r; … }",
     "storage heal": "storage kafka, minio(4) { … }",
     monitor: "monitor { … }",
     "target compose join ports": 'target compose { join "apps" { members standalone; … } }',
     "target compose network ports": "target compose { network apps { members standalone; … } }",
     "backup to credentials keys":
-      'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket demo; credentials secret "b" { … } } }',
+      'backup { to s3 "s3.example.com:443" { bucket demo; credentials secret "b" { … } } }',
     workload: "workload { vectors 1M; dim 128; … }",
   };
   const defaults = all.flatMap(([path, entry]) => {

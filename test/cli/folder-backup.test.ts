@@ -62,7 +62,7 @@ describe("backup.sh", () => {
   test("has a line for cron if the program has a schedule", async () => {
     const { output } = await run(
       "build a.mvs --target compose",
-      'backup "0 2 * * *" { to "./backups" }',
+      'backup "0 2 * * *" { to "./backups" }; target compose { scheduler crontab }',
     );
     expect(output).toContain(" 0 2 * * * sh FOLDER/backup.sh >/dev/null\n");
   });

@@ -123,8 +123,7 @@ export function testLife(target) {
 
   test("the last release of milvusc installs it", async () => {
     if (target === "helm") await serveChart(cluster);
-    // That was the default, and `--fix` will add it.
-    write(programs.older.replace("; clients all", ""));
+    write(programs.older);
     cluster.write("own.yaml", process.env.MILVUSC_LIVE_PREPARE ? valuesForStandIns : "{}\n");
     expect(process.env.MILVUSC_LAST_RELEASE, "MILVUSC_LAST_RELEASE").toBeDefined();
     await cluster.shell('node "$MILVUSC_LAST_RELEASE" apply --yes');
@@ -136,10 +135,7 @@ export function testLife(target) {
   });
 
   test("this release keeps the rows, and only restarts what the changelog names", async () => {
-    if (!isCompose)
-      expect(await cluster.refusalOf("milvusc apply --yes")).toContain("changed-meaning");
-
-    const restarted = await cluster.restartedBy(() => cluster.apply(isCompose ? "" : "--fix"));
+    const restarted = await cluster.restartedBy(() => cluster.apply());
     expect(restarted).toEqual(
       restartedByUpdate[target].map((name) => expect.stringContaining(name)),
     );

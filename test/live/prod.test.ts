@@ -29,7 +29,7 @@ withNode(() => {
   });
 
   test("this release keeps the rows, and only restarts etcd, as the changelog says", async () => {
-    // The new default would protect port 9091, which restarts Milvus.
+    // With the new default, authentication would no longer admit other namespaces.
     const refusal = await cluster.refusalOf("milvusc apply --yes --cluster prod");
     expect(refusal).toContain("changed-meaning");
 

@@ -11,7 +11,7 @@ withOracle(
     test.each([
       'standalone < backup { to "./backups" } >',
       'standalone < backup { to "~/my backups"; keep 1 }; target compose { data all "./volumes" } >',
-      'distributed < storage etcd(3), minio(4), pulsar(3); backup "0 2 * * *" { to "/mnt/dumps" } >',
+      'distributed < storage etcd(3), minio(4), pulsar(3); backup "0 2 * * *" { to "/mnt/dumps" }; target compose { scheduler crontab } >',
     ])("backup.sh of %s", async (program) => {
       const { files } = await build([{ name: "a.mvs", text: `cluster a ${program}` }], {
         targets: ["compose"],

@@ -31,7 +31,7 @@ const cases: readonly (readonly [string, string, Readonly<Record<string, string>
   ],
   [
     'storage minio; authorization on; allow default-root-password "a test"; tls server { certificate secret "t" }',
-    's3 "dumps:9000" { bucket dumps }',
+    's3 "dumps:9000" { bucket dumps; credentials identity }',
     {
       "Milvus.User": "root",
       "Milvus.Grpc.TLSMode": "server",
@@ -42,7 +42,7 @@ const cases: readonly (readonly [string, string, Readonly<Record<string, string>
   ],
   [
     'external s3 "s3.example.com:443" { bucket data; region eu; root-path "a, \\"b\\"" }',
-    'gcs "storage.googleapis.com:443" { bucket dumps }',
+    'gcs "storage.googleapis.com:443" { bucket dumps; credentials identity }',
     {
       "Milvus.Storage.Auth.Type": "iam",
       "Milvus.Storage.RootPath": 'a, "b"',
@@ -62,14 +62,14 @@ const cases: readonly (readonly [string, string, Readonly<Record<string, string>
   ],
   [
     `external ${azure} { bucket data }`,
-    `${azure} { bucket dumps }`,
+    `${azure} { bucket dumps; credentials identity }`,
     { "Milvus.Storage.Auth.Type": "default", "Backup.Storage.Auth.Type": "default" },
   ],
 ];
 
 /** Calls milvus-backup like the emitted job, and expects that it accepts its settings. */
 function show(program: string, statements: string, to: string): string {
-  const text = `cluster a standalone < milvus 2.6.27; ${statements}; backup "0 2 * * *" { to ${to} } >`;
+  const text = `cluster a standalone < milvus 2.6.27; ${statements}; backup { to ${to} } >`;
   const { documents } = emittedFor(compileText(text).resolved[0] as Resolved, compose);
   const { entrypoint, environment = {} } = (documents[0] as Tree).services.backup;
   const script = entrypoint[2].replaceAll("$$", "$").replaceAll("/app/milvus-backup", program);

@@ -271,7 +271,7 @@ describe("operator", () => {
   const login = 'credentials secret k { keys "username" "password" }';
   test.each([
     ["tls mutual { certificate secret t; ca secret c }; authorization on { root secret r }", ""],
-    [s3("credentials secret s; region north; tls on { ca secret c }"), s3()],
+    [s3("credentials secret s; region north; tls on { ca secret c; verify off }"), s3()],
     ["milvus 2.3.22; config { proxy.maxNameLength 77 }", "milvus 2.3.22"],
     [s3(), 'external s3 "s3.test:9000" { bucket acme; credentials secret s }'],
     [
@@ -281,6 +281,14 @@ describe("operator", () => {
     [`external kafka "k:9092" { tls on { ca secret c }; ${login} }`, 'external kafka "k:9092"'],
   ])("overwrites all that %s added", (before, after) => {
     expect(leftovers(built(operator, before).main, built(operator, after).main)).toEqual([]);
+  });
+
+  test("has a command that unmounts a private CA, which would hide the public ones", () => {
+    const before = built(operator, s3("tls on { ca secret c }")).main;
+    const [{ command }] = leftovers(before, built(operator, s3()).main);
+    expect(command).toContain(
+      '{"mountPath":"/etc/ssl/certs/ca-certificates.crt","$patch":"delete"}',
+    );
   });
 
   test("has a command for what it cannot overwrite", () => {

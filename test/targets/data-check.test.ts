@@ -54,7 +54,7 @@ test.each([
   "distributed < milvus 2.5.27; storage pulsar(3) >",
   "distributed < milvus 2.4.24; storage kafka(3) >",
   "distributed < milvus 3.0.6; storage woodpecker(3); monitor >",
-  'standalone < milvus 2.6.27; backup "0 2 * * *" { keep 2; to s3 "s3.example.com:443" { bucket dumps; credentials secret d } } >',
+  'standalone < milvus 2.6.27; backup { keep 2; to s3 "s3.example.com:443" { bucket dumps; credentials secret d } } >',
 ])("Flux finds no variable to replace in the manifests: %s", (body) => {
   // Flux takes two dollar signs for one, as Kubernetes does.
   const text = JSON.stringify(emitted(body, "k8s")).replaceAll("$$", "");

@@ -38,8 +38,7 @@ const entries = listEntries({ ...statements, role: roleStatement });
 
 /** The statement around each setting that holds a secret. The setting stands at `@`. */
 const external = 'external s3 "s3.example.com:443" { bucket vectors; credentials { @; % } }';
-const backup =
-  'backup "0 2 * * *" { to s3 "b.example.com:443" { bucket dumps; credentials { @; % } } }';
+const backup = 'backup { to s3 "b.example.com:443" { bucket dumps; credentials { @; % } } }';
 const surroundings = {
   ...logins("storage", "storage minio { credentials { @; % } }"),
   ...logins("external", external),

@@ -83,14 +83,15 @@ test("only clients of a store without credentials use a cloud identity", () => {
   ).toBeUndefined();
 });
 
-test("private CAs are mounted where the keys point", () => {
+test("private CAs are mounted where their clients look", () => {
   const body = `external ${s3("s3.example.com", "tls on { ca secret one }")}; external kafka "k.example.com:9093" { tls on { ca secret two } }`;
   const { reported, variables, mounted } = distributed(
     `${body}; ${backupTo(s3("b.example.com", "tls on { ca secret three }"))}`,
   );
   expect(reported).toBe("");
   const own = variables("streamingnode");
-  expect(mounted("streamingnode", own.MINIO_SSL_TLS_CA_CERT)).toBe("one/ca.crt");
+  expect(own.MINIO_SSL_TLS_CA_CERT).toBe("");
+  expect(mounted("streamingnode", "/etc/ssl/certs/ca-certificates.crt")).toBe("one/ca.crt");
   expect(mounted("streamingnode", own.KAFKA_SSL_TLS_CA_CERT)).toBe("two/ca.crt");
   expect(own).toMatchObject({ KAFKA_SSL_ENABLED: "true", KAFKA_SECURITY_PROTOCOL: "SSL" });
   for (const name of Object.keys(own).filter((name) => !name.startsWith("AWS_")))

@@ -53,8 +53,9 @@ describe("the certificate of an object store", () => {
 
   test.each([
     ["2.6.27", s3(), false],
-    ["2.6.27", s3("tls on { ca secret ca }"), true],
-    ["3.0.6", s3("tls on { ca secret ca }"), true],
+    ["2.6.27", s3("tls on { ca secret ca }"), false],
+    ["2.6.27", s3("tls on { ca secret ca; verify off }"), true],
+    ["3.0.6", s3("tls on { ca secret ca; verify off }"), true],
     ["2.6.27", `${s3()}; config { minio.ssl.tlsCACert "/path/to/public.crt" }`, true],
     ["3.0.6", `${s3()}; standalone { variables { MINIO_SSL_TLSCACERT "/ca.crt" } }`, true],
   ])("in production, Milvus %s with %s is reported: %s", (version, statement, isReported) => {

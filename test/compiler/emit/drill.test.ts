@@ -11,8 +11,7 @@ import { targets } from "../../../targets/all.ts";
 import { emitted, errorsOf, isSupported } from "../../generator/compiled.ts";
 import { compileSources, compileText } from "../../support/compile.ts";
 
-const backup =
-  'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket dumps; credentials identity } }';
+const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials identity } }';
 const s3 = 'external s3 "s3.example.com:443" { bucket vectors }';
 
 /** Compiles the original together with the file that its header asks for. */
@@ -92,7 +91,7 @@ test.each(["compose", "k8s"])(
 test("on Compose, the copy has its own project, folders and ports, and joins no network", () => {
   const { original, copy } = drill(
     "compose",
-    `storage pulsar(3); attu; monitor; expose client 127.0.0.1:19530; expose attu 3000; expose grafana 3100
+    `storage pulsar(3); attu; monitor; expose client 127.0.0.1:19530; authorization off; expose attu 3000; expose grafana 3100
     expose minio.console "[::1]:9001"; expose etcd 2379; expose proxy.metrics 127.0.0.1:9091
     target compose {
       project shop; data all "/srv"; data pulsar queue; data etcd "./../etcd"; join "apps" { members proxy }

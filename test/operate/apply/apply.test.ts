@@ -309,7 +309,7 @@ test("a neighbour's object with one of our names is not overwritten", async () =
 });
 
 test("what has left the files is named, and removed", async () => {
-  const world = await installed(program("k8s", "attu; expose attu 3000"));
+  const world = await installed(program("k8s", "authorization off; attu; expose attu 3000"));
   world.edit(program("k8s"));
   const { exit, output } = await world.apply();
   expect(output).toContain("+ kubectl --namespace shop delete deployment/attu");

@@ -89,6 +89,16 @@ describe.each(targets)("a cluster that everybody reaches, on %s", (target) => {
     },
   );
 
+  test("is only closed by an `allow` for this update, if no earlier files show which are used up", async () => {
+    const world = await install(open);
+    forgetRelease(world);
+
+    world.clone(program(target, 'allow changed-meaning "fine with me"'));
+    expect(await refusalsOf(world)).toEqual(["changed-meaning"]);
+    world.clone(program(target, 'allow changed-meaning "0.20: fine with me"'));
+    expect(await refusalsOf(world)).toEqual([]);
+  });
+
   test("is closed without a stop if this release deployed it", async () => {
     const world = await install(open);
     world.clone(closed);

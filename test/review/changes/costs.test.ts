@@ -53,7 +53,7 @@ test("a message names a field as a program or its section does", async () => {
   const program = (rest) => `standalone < milvus 2.6.27; attu ${rest} >`;
   const { output } = await diff(
     program("{ stop-timeout 20s }"),
-    program("{ stop-timeout 90s }; expose attu 3000"),
+    program("{ stop-timeout 90s }; authorization off; expose attu 3000"),
     "k8s",
   );
   expect(linesWith("20s -> 1m40s", output)).toMatchSnapshot();

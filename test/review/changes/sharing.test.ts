@@ -108,9 +108,7 @@ describe("a second cluster on the data of the first", () => {
     const { write, diff } = committed({ "cluster.mvs": parent });
     const withChild = (body) => write("cluster.mvs", `${parent}cluster b extends a < ${body} >`);
     withChild('target compose { out "b" }');
-    expect(await diff("cluster.mvs")).toMatch(
-      /^1 .*data at risk\n+[^\n]*"b"[^\n]*"a"[^\n]*project "shop"/s,
-    );
+    expect(await diff("cluster.mvs")).toMatch(/^1 error\[duplicate-project\]/);
     for (const body of ['target compose { out "b"; project b }', 'target helm { out "b" }']) {
       withChild(body);
       expect(await diff("cluster.mvs")).toMatch(/^0 /);

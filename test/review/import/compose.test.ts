@@ -105,7 +105,9 @@ test("no password reaches the program or the report", async () => {
     file(text, { ".env": "OPENAI=hunter6\nSALT=hunter7\n" }),
   );
   expect(program + report).not.toContain("hunter");
-  expect(program).toContain("authorization on { root env MILVUS_ROOT_PASSWORD; management open }");
+  expect(program).toContain(
+    "authorization on { root env MILVUS_ROOT_PASSWORD; management open not-inherited }",
+  );
   expect(program).toContain("secret-key env KEY }");
   const line = text.split("\n").findIndex((one) => one.includes("hunter3")) + 1;
   expect(report).toMatch(

@@ -87,7 +87,7 @@ test("configuration keys get their connections and folders", () => {
 test("`clients` closes exposed ports to all others, but not to our own pods", () => {
   const all = objects(
     'clients namespace shop, search { address "10.0.0.0/16" }',
-    "attu; expose attu 3000",
+    "authorization off; attu; expose attu 3000",
   );
   const [proxy, attu] = [pod(all, "proxy"), pod(all, "attu")];
   expect([proxy, attu].flatMap((one) => openToEverybody(all, one))).toEqual([]);
@@ -180,7 +180,7 @@ describe("routes", () => {
 });
 
 test("the header names the hosts for which backups verify the certificate", () => {
-  const body = `authorization off; tls server { certificate secret t }; backup "0 2 * * *" { to ${s3} }`;
+  const body = `authorization off; tls server { certificate secret t }; backup "0 2 * * *" { to ${s3} }; backup { to { credentials identity } }`;
   const text = streamOf(clusterWith("service load-balancer", body));
   expect(text).toContain("https://proxy-inside:8080");
   expect(text).toMatch(/^# .* proxy \w+ proxy-inside/m);

@@ -143,7 +143,7 @@ describe("two clusters", () => {
 
   describe.each([
     ["duplicate-host-port", "note", "target compose { CONTEXT }"],
-    ["duplicate-project", "warning", "expose client PORT; target compose { CONTEXT; project p }"],
+    ["duplicate-project", "error", "expose client PORT; target compose { CONTEXT; project p }"],
     [
       "shared-data-folder",
       "warning",
@@ -154,7 +154,7 @@ describe("two clusters", () => {
       "warning",
       'expose client PORT; target compose { CONTEXT; join "app" { members all } }',
     ],
-    ["conflicting-objects", "warning", "target k8s { CONTEXT; namespace n }"],
+    ["conflicting-objects", "error", "target k8s { CONTEXT; namespace n }"],
   ])("with the conflict %s", (code, whenUnsure, body) => {
     const text = pair(body, "one");
     const severities = async (...texts: string[]) =>
@@ -169,10 +169,11 @@ describe("two clusters", () => {
       expect(await severities(...allowed.trim().split("\n"))).toEqual([]);
     });
 
-    test("may run apart in the context `default`", async () => {
+    test("may or may not run together in the context `default`", async () => {
       const local = text.replaceAll("context one", 'context "default"');
       expect(await severities(local)).toEqual([whenUnsure]);
-      expect(await severities(...local.trim().split("\n"))).not.toContain("error");
+      const inTwoFiles = await severities(...local.trim().split("\n"));
+      expect(inTwoFiles.includes("error")).toBe(whenUnsure === "error");
     });
 
     test("may run together if only one has a context", async () => {

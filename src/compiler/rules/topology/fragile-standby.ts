@@ -100,9 +100,7 @@ function checkWay(
     );
   const opensByDefault =
     !isForCompose(targets) &&
-    (deployment.authorization ||
-      deployment.tls === "mutual" ||
-      has("service") ||
+    (has("service") ||
       settings.some(({ name }) => name === "clients") ||
       !onKubernetes.some((target) => hasNetworkPolicies(deployment, target)));
   const isPublished = clientPublications(deployment).some(({ address = "", isDefault }) =>

@@ -106,11 +106,13 @@ function findOpenAttu(view: View): Workload | undefined {
 
 /** An Attu that is already open has had its first visitor, and would ignore a new administrator. */
 function claimedAttu({ view, isCheck }: Draft): Maybe {
-  const attu = isCheck ? undefined : findOpenAttu(view);
-  const textOf = (name: string) => attu?.variables.get(name)?.value.text ?? "";
+  const attu = findOpenAttu(view);
+  if (isCheck || attu === undefined) return undefined;
+
+  const textOf = (name: string) => attu.variables.get(name)?.value.text ?? "";
   return (
-    hasOpenSetupForm(resolvedOf(attu?.image) ?? "", textOf) &&
-    statement('allow unclaimed-attu "Attu was already running" not-inherited', attu?.at)
+    hasOpenSetupForm(currentText(attu.image) ?? "", textOf) &&
+    statement('allow unclaimed-attu "Attu was already running" not-inherited', attu.at)
   );
 }
 

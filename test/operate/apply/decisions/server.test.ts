@@ -35,7 +35,7 @@ test.each([
 
 test("the cron line of a backup to an object store is printed only for another engine", async () => {
   const backup =
-    'backup "0 2 * * *" { to s3 "s3.test:443" { bucket dumps; credentials secret d } }';
+    'backup "0 2 * * *" { to s3 "s3.test:443" { bucket dumps; credentials secret d } }; target compose { scheduler crontab }';
   const printLine = async (world: World, words: readonly string[] = []) => {
     const { said } = await world.apply(["--dry-run", ...words]);
     return /^ *(0 2 \* \* \* .*)/m.exec(said)?.[1];
