@@ -1,14 +1,16 @@
 /** Stops `build` and `apply` if an existing cluster needs pins, and writes the pins with `--fix`. */
 
-import { hasErrors, invariant } from "../../../base/diagnostics/diagnostic.ts";
+import { type Diagnostic, hasErrors, invariant } from "../../../base/diagnostics/diagnostic.ts";
 import type { Checked } from "../../../compiler/compile.ts";
 import { originalsIn } from "../../../review/changes/files/folder.ts";
 import { migrate, readEarlierClusters } from "../../../review/changes/migrations/migrate.ts";
 import type { EarlierCluster } from "../../../review/changes/migrations/pin.ts";
+import { requireClients } from "../../../review/changes/migrations/unknown-access.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../../review/guard/request.ts";
 import { phaseOf } from "../../../review/program-codes.ts";
 import { createCompiler } from "../../../review/programs.ts";
+import { targetEntries } from "../../../review/targets.ts";
 import type { Call } from "../../command.ts";
 import { optionsOf, report } from "../../compiler.ts";
 import { asEdit, writeAll } from "../../write.ts";
@@ -39,6 +41,29 @@ export async function pinRecovered(
   return await pinClusters(call, request, earlier);
 }
 
+/** Returns whether the clusters whose earlier files Git ignores may be built. If not, the errors have been printed. */
+export async function checkIgnoredClusters(
+  { host }: Call,
+  { folders }: BuildPlan,
+): Promise<boolean> {
+  const errors: Diagnostic[] = [];
+  for (const { comparison, outputs } of folders)
+    for (const { resolved, target } of outputs) {
+      const isUnknown = comparison?.newClusters.some(
+        ({ name, isIgnored }) => isIgnored && name === resolved.deployment.name,
+      );
+      const entry = targetEntries.find(({ name }) => name === target);
+      if (isUnknown && entry) errors.push(...requireClients(resolved, await entry.load()));
+    }
+  if (errors.length > 0) await reportStop(host, errors);
+  return errors.length === 0;
+}
+
+async function reportStop(host: Call["host"], errors: readonly Diagnostic[]): Promise<void> {
+  await report(host, errors);
+  host.writeError("No files were written.\n");
+}
+
 export async function pinClusters(
   call: Call,
   { sources, programFiles }: BuildRequest,
@@ -59,8 +84,7 @@ export async function pinClusters(
   if (changed.length === 0) return "complete";
 
   if (!call.has("fix")) {
-    await report(host, diagnostics);
-    host.writeError("No files were written.\n");
+    await reportStop(host, diagnostics);
     return "missing";
   }
   writeAll(

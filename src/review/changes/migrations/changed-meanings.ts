@@ -66,7 +66,10 @@ const updateName = lastChangeOfMeaning.replace(/\.0$/, "");
  * Returns whether the cluster file has an `allow changed-meaning` that was written for this update. The header of the
  * earlier files lists those of earlier updates. Without such files, only a reason that names the release shows it.
  */
-export function acceptsNewDefaults({ written, files }: EarlierCluster): boolean {
+export function acceptsNewDefaults({
+  written,
+  files,
+}: Pick<EarlierCluster, "written" | "files">): boolean {
   const usedUp = files && allowancesInHeader(files);
   return written.deployment.allowances
     .filter(({ code }) => code === "changed-meaning")

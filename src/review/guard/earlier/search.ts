@@ -44,6 +44,8 @@ export interface EarlierFiles extends EmittedFiles {
 export interface NoEarlierFiles {
   /** Why the cluster may run all the same, such as "this clone is shallow". Missing if the search had no such limit. */
   readonly doubt?: string;
+  /** Set if Git ignores the output folder, so that no fresh clone ever has earlier files. */
+  readonly isIgnored?: true;
 }
 
 /** Emitted files whose main file is in Git, and no longer on the disk. */
@@ -264,6 +266,7 @@ function doubtAbout(
       doubt:
         `Git ignores the files in ${folderText(host.paths.dirname(main))}, ` +
         "so a previous build wouldn't be in this checkout",
+      isIgnored: true,
     };
   return history.isShallow()
     ? {
