@@ -225,6 +225,12 @@ describe("a backup", () => {
   );
 });
 
+test("`scheduler` without a scheduled backup is reported", async () => {
+  const text = clusterWith("target compose { scheduler crontab }");
+  const findings = await check([{ name: "a.mvs", text }], { targets: ["compose"] });
+  expect(findings.map(({ code }) => code)).toEqual(["unsupported-by-compose"]);
+});
+
 test("a scheduled backup on Kubernetes needs no scheduler for a Compose block that it has inherited", async () => {
   const text =
     "cluster base < milvus 2.6.27; target compose { restart always } >\n" +
