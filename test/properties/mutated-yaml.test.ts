@@ -26,7 +26,7 @@ const repositories = ["hand-written", "inputs", "applications"]
   .filter((files) => Object.keys(files).length > 0);
 
 const oddValues = [
-  ...[null, true, 0, -1, 1e99, "", "text", [], {}],
+  ...[undefined, null, true, 0, -1, 1e99, "", "text", [], {}],
   ...[[null], [[1]], [{ toString: 1 }], { toString: 1 }, { valueOf: 1, toString: null }],
   ...[{ length: 1 }, { constructor: 1, toJSON: 1, hasOwnProperty: 1 }, "constructor", "__proto__"],
 ];
@@ -59,7 +59,9 @@ const mutations = fc.array(fc.tuple(position, fc.constantFrom(...oddValues)), {
   maxLength: 4,
 });
 
-test("no command exits with the code of a bug", { timeout: 24 * 3_600_000 }, async () => {
+test("no command crashes, or prints a value of JavaScript", {
+  timeout: 24 * 3_600_000,
+}, async () => {
   await fc.assert(
     fc.property(
       fc.constantFrom(...repositories),
@@ -81,8 +83,11 @@ test("no command exits with the code of a bug", { timeout: 24 * 3_600_000 }, asy
           ["diff", `new/${path}`, `old/${path}`],
           ["import", `new/${path}`],
         ]) {
-          const { exit, errors } = await milvusc(words, { files });
+          const { exit, output, errors } = await milvusc(words, { files });
           expect(exit, `${words.join(" ")}\n${errors}\n${mutant}`).not.toBe(70);
+          expect(output + errors, `${words.join(" ")}\n${mutant}`).not.toMatch(
+            /\bundefined(?!-)|\[object /,
+          );
         }
       },
     ),

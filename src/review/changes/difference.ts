@@ -53,7 +53,7 @@ import type { KeptNodes, ReportedRemoval, ReportedSize } from "./reported.ts";
 import { withRoomEffects } from "./room-effects.ts";
 import { withSearchEffects } from "./searches.ts";
 import type { Rebuild } from "./shell.ts";
-import { findHarmlessScripts } from "./start-scripts.ts";
+import { findHarmlessScripts, type ViewWithFiles } from "./start-scripts.ts";
 import type { Step } from "./step.ts";
 import { patchedGraceIn } from "./stop-times.ts";
 import { allData } from "./subject.ts";
@@ -66,7 +66,7 @@ import {
   unseenChartChange,
   withStandInChart,
 } from "./unread.ts";
-import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
+import { harmlessUnread, unreadOnBothSides } from "./unread-parts.ts";
 import { needOfWorkload } from "./workload-needs.ts";
 
 /** The `note` of a cluster that the old files don't have. Scripts may read it from the JSON. */
@@ -217,18 +217,19 @@ async function compareCluster(
   }
   const isBuiltOnBothSides =
     after.resolved !== undefined && (before.resolved ?? before.stamp) !== undefined;
+  const sides = [withFileReader(before, old.value), withFileReader(after, now.value)] as const;
   // A build does not change the user's files beside its output, so their unread parts cannot move data.
   const reasons =
     isBuiltOnBothSides && !before.baseFolder?.isCommit
       ? unreadOnBothSides(old.value, now.value)
-      : harmlessUnread(withFileReader(before, old.value), withFileReader(after, now.value));
+      : harmlessUnread(...sides);
   const harmlessReasons = [...new Set(reasons.map(({ why }) => why))];
   const platform = await loadPlatform(after.entry);
   const { comparison, changes: viewChanges } = compareViews(
     old.value,
     now.value,
     platform,
-    [...harmlessReasons, ...findHarmlessScripts(old.value, now.value)],
+    [...harmlessReasons, ...findHarmlessScripts(...sides)],
     listChangedValues,
   );
   const applied = await judgeRelease([before, after], comparison, viewChanges);

@@ -1,39 +1,77 @@
 /**
- * Recognizes an inline start script of a store that cannot move its data: it only waits, checks and sets logins, and
- * then starts the server with its folder written out. The folders of both sides can then be compared as usual.
+ * Recognizes a start script of a store that cannot move its data: it only waits, checks, sets logins and fills buckets,
+ * and then starts the server with its folder written out. The folders of both sides can then be compared as usual.
  */
 import { programOf } from "../../compiler/read/cluster/commands.ts";
+import { mountOf } from "../../compiler/read/paths.ts";
 import { currentText } from "../../compiler/read/value.ts";
-import { type UnreadReason, unreadReasonsOf, type View } from "../../compiler/read/view.ts";
+import { unreadReasonsOf, type View, type Workload } from "../../compiler/read/view.ts";
 import { keyWeight } from "./harmless.ts";
+
+/** A view, and the text of a file by its path from the view's main file. */
+export interface ViewWithFiles {
+  readonly view: View;
+  read(path: string): string | undefined;
+}
 
 const serverStart =
   /(?<=^|[\s;&])(?:exec +)?[\w/]*(?:minio +server|etcd(?= .*-data-dir))(?= (?:.*[ ="'])?\/)[^;&|$`\n]*\s*$/;
 const keywords = /^(?:(?:if|then|elif|else|fi|while|until|do|done|esac|export|[!{}])(?:\s+|$))+/;
 const harmlessCommand =
   /^(?:\[\[?|:|test|true|echo|printf|cat|tr|grep|wc|sleep|exit|set|umask|ulimit|mkdir|chmod|chown)(?:\s|$)/;
-const bucketSetup = /^mc +(?:alias|ready|mb|anonymous) /;
+const bucketSetup = /^(?:\/[\w/]+\/)?mc +(?:alias|ready|mb|anonymous) /;
+/** Only into a bucket, and not into a folder of the server. */
+const upload = /^(?:\/[\w/]+\/)?mc +cp .* \w[^\s/]*\/\S*$/;
 
 /** Returns the reasons for "not read" that are only about such scripts, on each side that has them. */
-export function findHarmlessScripts(before: View, after: View): readonly string[] {
-  const scripts = [before, after].flatMap((view) =>
-    view.stores
-      .flatMap(unreadReasonsOf)
-      .filter(({ cause }) => cause?.kind === "script")
-      .map((reason) => ({ why: reason.why, isHarmless: isHarmlessScript(reason, view) })),
-  );
-  return scripts
-    .map(({ why }) => why)
-    .filter((why) => scripts.every((script) => script.why !== why || script.isHarmless));
+export function findHarmlessScripts(
+  ...sides: readonly [ViewWithFiles, ViewWithFiles]
+): readonly string[] {
+  const reasons = sides
+    .flatMap(({ view }) => view.stores.flatMap(unreadReasonsOf))
+    .filter(({ cause }) => cause?.kind === "script");
+
+  const isHarmless = (name: string | undefined): boolean => {
+    const starts = sides.flatMap((side) =>
+      side.view.workloads
+        .filter((server) => server.name === name)
+        .map((server) => ({
+          line: startLineOf(server, side),
+          isInFile: scriptFileOf(server, side) !== undefined,
+        })),
+    );
+    // The reader only takes the data folder from a script that stands in the command.
+    const isComparable = starts.every(
+      ({ line, isInFile }) => !isInFile || starts.every((other) => other.line === line),
+    );
+    return starts.length > 0 && isComparable && starts.every(({ line }) => line !== undefined);
+  };
+  return reasons.filter(({ cause }) => isHarmless(cause?.subject)).map(({ why }) => why);
 }
 
-function isHarmlessScript({ cause }: UnreadReason, { workloads }: View): boolean {
-  const server = workloads.find(({ name }) => name === cause?.subject);
-  const script = server && programOf(server.command).script;
-  const text = currentText(script).replaceAll("\\\n", " ");
-  if (!serverStart.test(text)) return false;
+/** Returns the arguments with which the server starts. Undefined if a script before that might move its data. */
+export function startLineOf(server: Workload, files: ViewWithFiles): string | undefined {
+  const { words, script } = programOf(server.command);
+  const plain = (line: string): string =>
+    line
+      .replace(/^(?:exec +)?(?:[\w/]*(?:minio|etcd) +)?|["']/g, "")
+      .replace(/\s+/g, " ")
+      .trim();
+  const file = scriptFileOf(server, files);
+  if (script === undefined && file === undefined) return plain(words.map(currentText).join(" "));
 
-  return splitCommands(text.replace(serverStart, "")).every(isHarmlessCommand);
+  const text = (file ?? currentText(script)).replaceAll("\\\n", " ");
+  const [line] = serverStart.exec(text) ?? [];
+  const isHarmless = line && splitCommands(text.replace(serverStart, "")).every(isHarmlessCommand);
+  return isHarmless ? plain(line) : undefined;
+}
+
+/** Returns the text of the mounted file in `sh FILE`, or of one that is the command itself. */
+function scriptFileOf({ command, mounts }: Workload, { read }: ViewWithFiles): string | undefined {
+  const { words, script } = programOf(command);
+  const { mount, below } = (script === undefined && mountOf(mounts, currentText(words[0]))) || {};
+  const source = currentText(mount?.source);
+  return mount?.kind === "folder" ? read(below ? `${source}/${below}` : source) : undefined;
 }
 
 /** The simple commands of a script, without comments and quoted text. Command substitutions count as commands. */
@@ -53,6 +91,7 @@ function isHarmlessCommand(command: string): boolean {
   if (command.includes(">")) return false;
 
   const variable = /^(\w+)=\S*$/.exec(command)?.[1] ?? /^[A-Z_]+$/.exec(command)?.[0];
-  if (variable === undefined) return harmlessCommand.test(command) || bucketSetup.test(command);
+  if (variable === undefined)
+    return [harmlessCommand, bucketSetup, upload].some((pattern) => pattern.test(command));
   return variable === variable.toLowerCase() || keyWeight([variable]) !== "unknown";
 }

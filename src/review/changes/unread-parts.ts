@@ -17,12 +17,7 @@ import {
   type Workload,
 } from "../../compiler/read/view.ts";
 import { configurationKeyOf, keyWeight } from "./harmless.ts";
-
-/** A view, and the text of a file by its path from the view's main file. */
-export interface ViewWithFiles {
-  readonly view: View;
-  read(path: string): string | undefined;
-}
+import { startLineOf, type ViewWithFiles } from "./start-scripts.ts";
 
 export function unreadOnBothSides(before: View, after: View): readonly UnreadReason[] {
   const later = after.stores.flatMap(unreadReasonsOf);
@@ -31,51 +26,74 @@ export function unreadOnBothSides(before: View, after: View): readonly UnreadRea
     .filter((one) => later.some(({ why, cause }) => why === one.why && isSame(cause, one.cause)));
 }
 
-/** The unread parts that both sides have, if all their inputs stay the same. Otherwise none of them is harmless. */
+/** The unread parts that both sides have, and whose inputs stay the same. */
 export function harmlessUnread(
   before: ViewWithFiles,
   after: ViewWithFiles,
 ): readonly UnreadReason[] {
   const reasons = unreadOnBothSides(before.view, after.view);
-  if (reasons.length === 0) return [];
-  return isSame(inputsOfUnreadParts(before, reasons), inputsOfUnreadParts(after, reasons))
-    ? reasons
-    : [];
+  const hasSameInputs = (
+    some: readonly UnreadReason[],
+    isInvolved: (workload: Workload) => boolean,
+  ) =>
+    isSame(
+      inputsOfUnreadParts(before, some, isInvolved),
+      inputsOfUnreadParts(after, some, isInvolved),
+    );
+  if (reasons.length === 0 || hasSameInputs(reasons, () => true)) return reasons;
+
+  // A store's script only sees its own container.
+  return reasons.filter((reason) => {
+    const isOwner = ({ name, product }: Workload) =>
+      name === reason.cause?.subject && product !== "milvus";
+    return (
+      reason.cause?.kind === "script" &&
+      after.view.workloads.some(isOwner) &&
+      hasSameInputs([reason], isOwner)
+    );
+  });
 }
 
 /** All that the unread parts could use to find a store. Limits, ports, health checks and labels are not among it. */
 function inputsOfUnreadParts(
-  { view, read }: ViewWithFiles,
+  side: ViewWithFiles,
   reasons: readonly UnreadReason[],
+  isInvolved: (workload: Workload) => boolean,
 ): unknown {
+  const { view, read } = side;
   const causes = reasons.flatMap(({ cause }) => cause ?? []);
   const builds = causes.filter(({ kind, subject }) => kind === "field" && subject === "build");
   const named = causes
     .filter((cause) => !builds.includes(cause))
     .flatMap(({ kind, subject, written }) => (kind === "file" ? subject : stringsWithin(written)));
-  const isScripted = ({ name }: Workload) =>
-    causes.some(({ kind, subject }) => kind === "script" && subject === name);
+  const startOf = (server: Workload) => (isStore(server) ? startLineOf(server, side) : undefined);
+  const isScripted = (server: Workload) =>
+    causes.some(({ kind, subject }) => kind === "script" && subject === server.name) &&
+    startOf(server) === undefined;
   // An unread address may lead to any server in the files, and `volumes_from` to any service that it names.
   const involved = [...view.workloads, ...view.neighbours].filter(
     (one) => isServer(one) || named.some((text) => text.split(":")[0] === one.name),
   );
-  const workloads = involved.map((one) => {
+  const workloads = involved.filter(isInvolved).map((one) => {
     const isNeighbour = view.neighbours.includes(one);
     const files = isScripted(one) || isNeighbour ? mountedFiles(one, view, read) : [];
     const script = isScripted(one) ? JSON.stringify([one.command.map(currentText), files]) : "";
     const mayReadAny = isScripted(one) && hasHiddenScript(one, script, view, read);
     const variables = [...one.variables]
       .filter(
-        ([name, { isShared }]) =>
+        ([name]) =>
           script.includes(name) ||
-          (mayLocateData(one, name) && (!isShared || mayReadAny || isForServer(one, name))),
+          (mayLocateData(one, name) && (mayReadAny || isForServer(one, name))),
       )
       .map(([name, { value }]) => [name, withServiceNames(value, view)]);
     const inputs = {
-      command: one.command.map(writtenAndResolved),
+      // A variable in the command may get another value on the machine that runs it.
+      command:
+        (!one.command.some(isSymbolic) && startOf(one)) || one.command.map(writtenAndResolved),
       variables: Object.fromEntries(variables),
       mounts: one.mounts
         .filter(({ isReadOnly, kind }) => kind === "file" || !isReadOnly)
+        .filter(({ path }) => !(path.endsWith(".sh") && startOf(one)))
         .map(({ path, source, subPath, backing }) => [
           path,
           writtenAndResolved(source),
@@ -94,7 +112,9 @@ function inputsOfUnreadParts(
     .map(([name, { value }]) => [name, withServiceNames(value, view)]);
   return {
     workloads: Object.fromEntries(workloads),
-    settings: Object.fromEntries(settings),
+    settings:
+      involved.some((one) => isInvolved(one) && one.product === "milvus") &&
+      Object.fromEntries(settings),
     files: named.flatMap((path) => [path, `${path}/Dockerfile`].map(read)),
     builds: builds.map(({ written }) => readBuild(written, read)),
   };
@@ -118,6 +138,14 @@ const variablesOfStores = new Map([
   ["etcd", /^(?:ETCD|BITNAMI)/],
   ["minio", /^(?:_?MINIO|SILO|BITNAMI)/],
 ]);
+
+function isStore({ product }: Workload): boolean {
+  return variablesOfStores.has(familyOf(product) ?? "");
+}
+
+function isSymbolic({ kind }: Value): boolean {
+  return kind === "symbolic";
+}
 
 /** An `env_file` often serves a whole project, so most of its variables are for other services. */
 function isForServer({ product }: Workload, variable: string): boolean {

@@ -6,7 +6,7 @@ import { exposedMetrics, exposedStore } from "../../compiler/rules/ports/index.t
 import type { Environment } from "../../compiler/rules/rule.ts";
 import * as security from "../../compiler/rules/security/index.ts";
 
-/** Advice that no deployment depends on: Milvus waits for its stores, and clients try again. */
+/** Advice that working deployments do without. Milvus and its clients retry for a while when they start. */
 export const alwaysMinor: readonly string[] = [
   "unordered-start",
   "early-client",

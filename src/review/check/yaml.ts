@@ -108,7 +108,7 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     ...inScope((input.closed ?? []).map(unreadResult)),
   ];
   // The last line counts the gaps. Without anything that was checked, their reasons are the whole answer.
-  const foldsGaps = !isNamed && results.some(({ state }) => state === "checked");
+  const foldsGaps = !isNamed && results.some(({ state, view }) => state === "checked" && view);
   const diagnostics = results.flatMap((result) => {
     const { state, sources, view } = result;
     const shown =

@@ -45,8 +45,12 @@ function compareStates({ before, after, platform }: Trial): readonly ComparedVie
     const now = after.views[cluster];
     if (now === undefined) throw new Unfixable("milvusc can't edit YAML that is written this way");
 
-    const unread = harmlessUnread({ view: old, read }, { view: now, read }).map(({ why }) => why);
-    return compareViews(old, now, platform, [...unread, ...findHarmlessScripts(old, now)]);
+    const sides = [
+      { view: old, read },
+      { view: now, read },
+    ] as const;
+    const unread = harmlessUnread(...sides).map(({ why }) => why);
+    return compareViews(old, now, platform, [...unread, ...findHarmlessScripts(...sides)]);
   });
 }
 

@@ -61,7 +61,9 @@ cluster imported standalone <
 
 test("their text", async () => {
   const golden = "test/compiler/rules/rendered/rare.txt";
-  const { output, errors } = await milvusc(["check", ...Object.keys(files)], { files });
+  const { output, errors } = await milvusc(["check", "--verbose", ...Object.keys(files)], {
+    files,
+  });
   if (process.env.UPDATE === "1") writeFileSync(golden, output + errors);
   expect(output + errors).toBe(readFileSync(golden, "utf8"));
 });

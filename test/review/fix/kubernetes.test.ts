@@ -113,6 +113,7 @@ kind: Deployment
 metadata: { name: minio }
 spec:
   selector: { matchLabels: { app: minio } }
+  strategy: { type: Recreate }
   template:
     metadata: { labels: { app: minio } }
     spec:

@@ -25,12 +25,46 @@ describe("MinIO gains a start script", () => {
       script("(until mc ready local; do sleep 1; done; mc mb local/b) &"),
       "passes",
     ],
+    ["that uploads", script("/usr/bin/mc cp --recursive /icons/ local/$$BUCKET/icons/"), "passes"],
+    ["that copies into the data folder", script("mc cp --recursive /old/ /data/"), "unknown-data"],
     ["with another folder", script(login, "/data/new"), "moved-volume"],
     ["with a computed folder", script("d=new", "/data/$$d"), "unknown-data"],
     ["that deletes", script("rm -rf /data/*"), "unknown-data"],
     ["that deletes in a substitution", script('a="$$(rm -r /data/b)"'), "unknown-data"],
     ["that writes", script("echo >/data/.minio.sys/format.json"), "unknown-data"],
     ["that sets the drives", script("export MINIO_VOLUMES=/other"), "unknown-data"],
+  ]);
+});
+
+describe("etcd has a script that can't be read, and the env_file is missing", () => {
+  const start = "mc mb local/icons &\nexec minio server /data\n";
+  const files = {
+    "compose.yaml": compose
+      .replace(
+        "command: etcd --data-dir /etcd",
+        'command: [sh, -c, "/setup.sh; etcd --data-dir /etcd"]',
+      )
+      .replace("command: minio server /data", "entrypoint: [sh, /start.sh]")
+      .replace('"./minio:/data"', '$&, "./start.sh:/start.sh"')
+      .replace("mem_limit", "env_file: missing.env\n    $&"),
+    "start.sh": start,
+  };
+  const inline = (text: string): Edits => ({
+    "compose.yaml": files["compose.yaml"]
+      .replace("[sh, /start.sh]", `[sh, -c, ${JSON.stringify(text)}]`)
+      .replace(', "./start.sh:/start.sh"', ""),
+    "start.sh": null,
+  });
+
+  expectCases(files, [
+    ["MinIO's script moves into the command", inline(start), "passes"],
+    ["and gets another folder", inline(start.replace("/data", "/data/new")), "unknown-data"],
+    ["its file gets another folder", { "start.sh": ["/data", "/data/new"] }, "unknown-data"],
+    [
+      "etcd gets a variable",
+      { "compose.yaml": ["  etcd:\n", "  etcd:\n    environment: {DIR: new}\n"] },
+      "unknown-data",
+    ],
   ]);
 });
 
@@ -192,4 +226,23 @@ test.each(["constructor", "toString", "__proto__"])("a key can be named %s", asy
     "milvus/values.yaml": `${text.replace("search", `search, ${key}: a`)}${key}: {a: b}\n`,
   };
   expect((await diffOf({ "milvus/values.yaml": text }, edits)).exit).toBe(0);
+});
+
+describe("a folder has the values of several charts", () => {
+  const files = {
+    "hack/milvus_values.yaml": values,
+    "hack/kong_values.yaml": "proxy: {enabled: true, http: {hostPort: 80}}\n",
+    "hack/prod.yaml": "minio: {bucketName: photos}\n",
+    "image/Containerfile": "FROM milvusdb/milvus:v2.6.27\n",
+  };
+
+  expectCases(files, [
+    ["those of another chart go", { "hack/kong_values.yaml": null }, "passes"],
+    [
+      "further ones for Milvus change",
+      { "hack/prod.yaml": ["photos", "other"] },
+      "minio.bucketName",
+    ],
+    ["a Dockerfile that nothing builds goes", { "image/Containerfile": null }, "passes"],
+  ]);
 });

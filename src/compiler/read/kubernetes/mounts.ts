@@ -51,11 +51,12 @@ function mountOfKey(mount: Mount, item: YamlNode): Mount | undefined {
 }
 
 function sourceOf(volume: YamlNode | undefined, mount: YamlNode, manifests: Manifests): Source {
-  if (volume === undefined)
-    return {
-      kind: "volume",
-      source: unknown(`the volume ${textAt(mount, "name")} is not defined`, mount.at),
-    };
+  if (volume === undefined) {
+    const name = textAt(mount, "name");
+    const why =
+      name === undefined ? "a volume mount has no name" : `the volume ${name} is not defined`;
+    return { kind: "volume", source: unknown(why, mount.at) };
+  }
   // A volume has its name and one more key, which is its type. Without that key, it is an emptyDir.
   const [type = "emptyDir", node] = entriesAt(volume).find(([key]) => key !== "name") ?? [];
   const named = (key: string) => knownAt(node, key) ?? known("");

@@ -173,9 +173,10 @@ function frameOf(object: Fields): Fields {
 export function addressesOf(object: Fields): readonly string[] {
   const spec = fieldsOf(object.spec);
   if (object.kind === "Ingress")
-    return listOf(spec.rules).map((rule) => `Ingress ${fieldsOf(rule).host}`);
+    // A rule without a host matches all of them.
+    return listOf(spec.rules).flatMap((rule) => labelled("Ingress", fieldsOf(rule).host ?? "*"));
   if (object.kind === "GRPCRoute" || object.kind === "HTTPRoute")
-    return listOf(spec.hostnames).map((host) => `Gateway ${host}`);
+    return listOf(spec.hostnames).flatMap((host) => labelled("Gateway", host));
   const isConsole = productOf(String(fieldsOf(object.metadata).name))?.kind === "console";
   if (object.kind !== "Service" || spec.clusterIP === "None" || isConsole) return [];
 
@@ -183,10 +184,15 @@ export function addressesOf(object: Fields): readonly string[] {
     const { port, nodePort } = fieldsOf(entry);
     // The server gives each port of a load balancer a node port, which no client is told.
     const hasNodePort = spec.type === "NodePort" && nodePort !== undefined;
-    return [`port ${port}`, ...(hasNodePort ? [`node port ${nodePort}`] : [])];
+    return [...labelled("port", port), ...(hasNodePort ? labelled("node port", nodePort) : [])];
   });
   const balancer = spec.type === "LoadBalancer" ? ["load balancer"] : [];
   return [...ports, ...balancer].map((address) => `${nameOf(object)}, ${address}`);
+}
+
+/** Returns nothing for a value that is missing or has the wrong type. The check of the fields reports that. */
+function labelled(label: string, value: unknown): readonly string[] {
+  return value === undefined || typeof value === "object" ? [] : [`${label} ${value}`];
 }
 
 /** Returns the addresses of an installer's Service. Each type also has the name and the port of a ClusterIP. */
@@ -205,7 +211,8 @@ export function listServiceAddresses(
 /** Adds the Secrets that pods refer to. It visits every value of every manifest, so it allocates little. */
 function addSecrets(names: Set<string>, value: unknown): void {
   if (typeof value !== "object" || value === null) return;
-  const add = (name: unknown): unknown => name && names.add(String(name));
+  const add = (name: unknown): unknown =>
+    name && typeof name !== "object" && names.add(String(name));
   const fields = fieldsOf(value);
   const { external, secretRef, secretKeyRef, secret, nodePublishSecretRef } = fields;
 

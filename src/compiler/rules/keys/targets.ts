@@ -75,12 +75,14 @@ function missOf(
     const routed = nodesAt(owner, "spec.port.targetPort");
     const fields = routed.length > 0 ? "port|name|targetPort" : "port|name";
     const ports = [
-      ...new Set(nodesAt(found, `spec.ports.*.${fields}`).map(([, one]) => `${one.value}`)),
+      ...new Set(nodesAt(found, `spec.ports.*.${fields}`).flatMap(([, one]) => textAt(one) ?? [])),
     ];
     const [[, port] = []] = own.includes(found)
       ? [...routed, ...nodesAt(target, "port.number|name")]
       : [];
-    const isWrong = port && !ports.includes(`${port.value}`) && !/\$/.test(`${ports}${port.value}`);
+    const number = textAt(port);
+    const isWrong =
+      number !== undefined && !ports.includes(number) && !/\$/.test(`${ports}${number}`);
     return isWrong ? miss("port", `Use one of its ports: ${ports.join(", ")}.`, port) : [];
   }
   if (same.length > 0)

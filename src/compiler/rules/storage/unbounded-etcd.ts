@@ -33,14 +33,18 @@ export const unboundedEtcd = defineRule({
         if (value === undefined || isRight(value)) return;
         report(variable.includes("QUOTA") ? "quota" : "history", {
           ...atVariable(component.name, variable),
-          params: { variable, value },
+          params: { variable, value: value || "empty" },
           ...(Number(value) > most && {
             why: "etcd recommends at most 8Gi, because a larger database is slow to run and to recover.",
           }),
         });
       };
       checked("ETCD_AUTO_COMPACTION_RETENTION", (value) => !/^[0hms.]*$/.test(value));
-      checked("ETCD_QUOTA_BACKEND_BYTES", (value) => Number(value) > 0 && Number(value) <= most);
+      // etcd ignores an empty variable, and then has its own quota.
+      checked(
+        "ETCD_QUOTA_BACKEND_BYTES",
+        (value) => value === "" || (Number(value) > 0 && Number(value) <= most),
+      );
     }
   },
   yaml: {

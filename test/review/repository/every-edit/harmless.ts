@@ -34,6 +34,10 @@ export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reaso
   ],
   "argo-folder": [
     [/\w+ \S+ apiVersion/, version],
+    [
+      /\w+ apps\/search.yaml metadata.namespace/,
+      "without a finalizer, the objects stay for the next Application",
+    ],
     [/\w+ apps\/search.yaml spec.project/, "it only limits what Argo CD may do"],
     [/delete apps\/search.yaml spec.destination.server/, refused],
   ],
