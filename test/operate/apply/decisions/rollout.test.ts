@@ -129,9 +129,10 @@ describe("a StatefulSet", () => {
   test("shows the reason of a crash, without the stack and the values of Secrets", async () => {
     const read = () =>
       `panic: hunter222 is wrong\n${"goroutine 1 [running]:\n\tmain.go:1\n".repeat(50)}`;
-    const find = () => [{ data: { key: btoa("hunter222") } }];
+    const objects = [{ kind: "Secret", data: { key: btoa("hunter222") } }];
+    const tryFind = () => ({ objects, forbidden: [] });
     const [cause] = progressOf(
-      namespaceWith({ read }, { find }),
+      namespaceWith({ read }, { tryFind }),
       [etcd],
       [etcd, ...members("new crashing")],
     ).causes;
