@@ -143,7 +143,7 @@ function joinWorkloads(
     replicas > known ? { detail: undefined } : parts.find((part) => part.shortfall)?.shortfall;
 
   const chooseState = (): Component["state"] => {
-    if (replicas === 0 || (present.length > 0 && present.every(isAtRest))) return "stopped";
+    if (present.length === 0 ? replicas === 0 : present.every(isAtRest)) return "stopped";
     if (shortfall || present.some((replica) => isBroken(replica, now))) return "failing";
     return ready >= Math.max(replicas, present.length) ? "ready" : "starting";
   };

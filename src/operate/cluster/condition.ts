@@ -34,6 +34,8 @@ export interface Crash {
   /** Docker forgets it when it starts the container again. */
   readonly exitCode: number | undefined;
   readonly memoryLimit: number | undefined;
+  /** Docker may not report a kill for lack of memory. On Kubernetes, the same exit code usually follows a failed probe. */
+  readonly mayBeOutOfMemory: boolean;
   /** How often it has ended in its whole life, this time included. */
   readonly exits: number;
   /** Whether it has ended at least twice, the last time just now. */
@@ -56,9 +58,10 @@ export const terminatedCode = 143;
 /** Returns the condition of a container at the time `now`. A task is ready once it has finished. */
 export function conditionOf(container: Container, isTask: boolean, now: number): Condition {
   const { state, error, exitCode, createdAt, pod } = container;
+  if (pod?.hasLostNode) return { state: "failing", fault: { kind: "lost-node" } };
   if (pod?.deletedAt !== undefined)
     return now - pod.deletedAt > patienceSeconds
-      ? { state: "down", fault: { kind: pod.hasLostNode ? "lost-node" : "undeleted" } }
+      ? { state: "down", fault: { kind: "undeleted" } }
       : { state: "waiting" };
 
   if (isTask && state === "exited" && exitCode === 0) return { state: "ready" };
@@ -72,8 +75,6 @@ export function conditionOf(container: Container, isTask: boolean, now: number):
 
 function judgeRunning(container: Container, isTask: boolean, now: number): Condition {
   const { health, answer, restarts, pod, startedAt = now } = container;
-  if (pod?.hasLostNode) return { state: "failing", fault: { kind: "lost-node" } };
-
   const crash = findCrash(container, now);
   if (crash?.isLoop && !answer?.isGood && health !== "healthy")
     return { state: "failing", fault: crash };
@@ -143,6 +144,7 @@ export function describeCrash(container: Container, now: number): Crash {
     kind: wasOutOfMemory ? "out-of-memory" : "crash",
     exitCode,
     memoryLimit,
+    mayBeOutOfMemory: exitCode === killedCode && pod === undefined,
     exits: Math.max(1, restarts + (isCounted ? 0 : 1)),
     isLoop: isLooping(container, now),
   };
@@ -164,7 +166,7 @@ export function describeFault(fault: Fault): string {
       return `ran out of memory${describeLimit(fault)}`;
     case "crash":
       if (fault.exitCode === undefined) return "crashed and is restarting";
-      return fault.exitCode === killedCode
+      return fault.mayBeOutOfMemory
         ? `was killed, probably because it ran out of memory${describeLimit(fault)}`
         : `exited with code ${fault.exitCode}`;
     case "unpullable-image":

@@ -120,6 +120,26 @@ describe("on Kubernetes", () => {
     expect(await readStatus(world)).toMatchObject({ state: "starting", codes: [] });
   });
 
+  test("a pod that is evicted from a lost node isn't being replaced", async () => {
+    const world = await install("k8s");
+    disturb(world, { ready: true }, [{ type: "ContainersReady", status: "True" }]);
+    podOf(world).metadata.deletionTimestamp = ago(world, -600);
+    expect(await readStatus(world)).toMatchObject({ state: "unhealthy", codes: ["lost-node"] });
+  });
+
+  test("a cluster that was scaled to zero isn't stopped until its pods are gone", async () => {
+    const world = await install("k8s");
+    const { kubernetes } = world;
+    for (const { spec } of kubernetes.ofKind("StatefulSet", "Deployment")) spec.replicas = 0;
+    expect((await readStatus(world)).state).toBe("unhealthy");
+
+    for (const pod of kubernetes.ofKind("Pod")) pod.metadata.deletionTimestamp = ago(world, -20);
+    expect((await readStatus(world)).codes).toContain("leaving");
+
+    for (const pod of kubernetes.ofKind("Pod")) kubernetes.remove(`Pod ${pod.metadata.name}`);
+    expect((await readStatus(world)).state).toBe("stopped");
+  });
+
   test("a crashing sidecar explains why its pod isn't ready", async () => {
     const world = await install("k8s");
     disturb(world, { ready: true });

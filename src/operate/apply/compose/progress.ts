@@ -135,8 +135,11 @@ export class Watch {
     if (!isCrash(fault)) return undefined;
 
     if (state === "restarting") this.#ends.set(raw.Id, fault);
-    const { kind, exitCode: lastCode } = this.#ends.get(raw.Id) ?? fault;
-    const crash = { ...fault, kind, exitCode: lastCode };
+    const crash = {
+      ...(this.#ends.get(raw.Id) ?? fault),
+      exits: fault.exits,
+      isLoop: fault.isLoop,
+    };
 
     const failure = this.#failures.get(raw.Id) ?? { since: now, restarts };
     this.#failures.set(raw.Id, failure);

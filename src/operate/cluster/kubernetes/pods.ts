@@ -130,7 +130,7 @@ function containerOf(pod: Pod, own: ContainerSpec, isInit: boolean, now: number)
       isInit: isInit || undefined,
       unreadySince: isUnready ? (timeOf(readiness.lastTransitionTime) ?? createdAt) : undefined,
       isInStartup: isInStartup || undefined,
-      hasLostNode: hasLostKubelet(pod) || undefined,
+      hasLostNode: (!isOver && hasLostKubelet(pod)) || undefined,
       hasEnded: isOver || undefined,
       deletedAt: timeOf(metadata.deletionTimestamp),
     },
