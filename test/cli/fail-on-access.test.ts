@@ -12,6 +12,14 @@ const published = (port: string): string => compose.replace("mem_limit: 8g", `po
 const withAuthentication = (isOn: boolean): string =>
   `${values}extraConfigFiles: {user.yaml: "common: {security: {authorizationEnabled: ${isOn}}}"}`;
 
+const secured = (body: string, block = ""): string =>
+  `cluster a standalone < milvus 2.6.27; ${body}; target compose { ${block} } >`;
+const management = (state: string, more: string): string =>
+  secured(`authorization on { root secret root; management ${state} }; ${more}`);
+const tls = (mode: string): string =>
+  secured(`tls ${mode} { certificate secret tls${mode === "mutual" ? "; ca secret ca" : ""} }`);
+const metrics = "expose standalone.metrics 9091";
+
 async function diff(old: string, now: string, ...options: string[]) {
   const ending = old.startsWith("cluster ") ? "mvs" : "yaml";
   const files = { [`old.${ending}`]: old, [`new.${ending}`]: now };
@@ -39,6 +47,18 @@ test.each([
     resource,
     resource.replace("components: {", "components: {standalone: {serviceType: LoadBalancer}, "),
   ],
+  ["no more client certificates", tls("mutual"), tls("server")],
+  ["no more TLS", tls("server"), secured("storage etcd")],
+  [
+    "an unprotected, published port 9091",
+    management("closed", metrics),
+    management("open", metrics),
+  ],
+  [
+    "the default password for a store on a shared network",
+    secured("storage minio { credentials secret keys }", 'join "app" { members minio }'),
+    secured("storage minio", 'join "app" { members minio }'),
+  ],
   ["no more authentication", withAuthentication(true), withAuthentication(false)],
 ])("%s opens access, and taking it back does not", async (_, old, now) => {
   const { exit, output } = await diff(old, now, "--fail-on", "access", "--format", "json");
@@ -47,6 +67,15 @@ test.each([
   );
   expect(exit).toBe(1);
   expect((await diff(now, old, "--fail-on", "access")).exit).toBe(0);
+});
+
+test("a port that nothing outside the cluster can reach may lose its protection", async () => {
+  const onHost = "expose standalone.metrics 127.0.0.1:9091; storage minio";
+  const [old, now] = [
+    management("closed", `${onHost} { credentials secret keys }`),
+    management("open", onHost),
+  ];
+  expect((await diff(old, now, "--fail-on", "access")).exit).toBe(0);
 });
 
 test("another name for the project's own network opens nothing, but joining a shared one does", async () => {

@@ -1,7 +1,11 @@
 /** `build` may stop for the changes that an upgrade makes, so the plan's edit accepts those that its script handles. */
 
+import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { changeSources } from "../../../base/diagnostics/fix.ts";
+import { allowancePath, type Resolved } from "../../../compiler/model/origins.ts";
 import { withStatements } from "../../../compiler/syntax/edit.ts";
+import { locate } from "../../../compiler/syntax/find.ts";
+import { quoted } from "../../../compiler/syntax/tokens.ts";
 import { allowCodeOf } from "../../../review/changes/allow.ts";
 import { findGuardedChanges } from "../../../review/changes/compare.ts";
 import { isRefusedByBuild } from "../../../review/changes/guards.ts";
@@ -26,12 +30,24 @@ export function withAllows(
     .map(allowCodeOf);
   if (codes.length === 0) return after;
 
-  const { deployment, origins } = after.resolved;
-  const reason = `upgraded to ${deployment.milvusVersion} with the upgrade script`;
-  const statements = [...new Set(codes)].map((code) => `allow ${code} "${reason}"`);
-  const sources = changeSources(after.sources, withStatements(origins.placeOf([]), ...statements));
+  const reason = `upgraded to ${after.resolved.deployment.milvusVersion} with the upgrade script`;
+  const edits = [...new Set(codes)].flatMap((code) => allowEdits(after.resolved, code, reason));
+  const sources = changeSources(after.sources, edits);
   const resolved = sameClusterIn(compile(sources).resolved, after.resolved) ?? after.resolved;
   const why =
     "The script runs `milvusc build`, which only accepts this step with the new `allow`. Remove it in a later commit.";
   return { ...after, sources, resolved, reasons: [...after.reasons, why] };
+}
+
+/** A cluster can have only one `allow` for a code, so one from an earlier step or upgrade gets the new reason. */
+function allowEdits(
+  { deployment, origins }: Resolved,
+  code: string,
+  reason: string,
+): readonly Edit[] {
+  const earlier = deployment.allowances.find((allow) => allow.code === code && !allow.component);
+  const written = earlier && locate(origins.placeOf(allowancePath(earlier)))?.item?.values.at(-1);
+  return written
+    ? [{ span: written.span, text: quoted(reason) }]
+    : withStatements(origins.placeOf([]), `allow ${code} ${quoted(reason)}`);
 }

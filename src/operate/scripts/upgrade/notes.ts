@@ -188,8 +188,9 @@ export function gitOpsNotes(versions: readonly ClusterVersion[]): readonly strin
   const chart = last?.chart?.text;
   const needsChart = chart !== first.chart?.text && !isSynced(first);
   const copy = needsChart ? `set your \`targetRevision\` or HelmRelease to chart ${chart}, ` : "";
-  // With `gitops`, the plan's own edit has the `allow`, and the script builds.
-  const allow = isSynced(first)
+  // With `gitops`, each step's edit has its own `allow`. One commit for several steps looks like a skipped version.
+  const hasAllow = isSynced(first) && versions.length === 2;
+  const allow = hasAllow
     ? ""
     : "add the `allow` statement that `milvusc diff` asks for, then build, ";
   return [
