@@ -1,5 +1,7 @@
 import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
+import type { SourceFile } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Snapshot } from "./files/snapshot.ts";
 
 const notice = defineNotices({
@@ -19,4 +21,9 @@ export function warnOfOtherRelease(before: Snapshot | undefined): readonly Notic
   if (release === undefined || release === toolVersion) return [];
 
   return [notice("other-release", { release, current: toolVersion })];
+}
+
+/** Returns whether another release of milvusc wrote a generated file. */
+export function isFromOtherRelease({ text }: SourceFile): boolean {
+  return readStamp(text)?.toolVersion !== toolVersion;
 }

@@ -23,8 +23,9 @@ import { hasOlderDefaults } from "./migrations/releases.ts";
 import { summarize } from "./summary.ts";
 
 /**
- * Returns one error per store whose data would be left behind, and per guard that stops the build. If there are none, returns for each cluster and target
- * one warning for all refused changes, one for all outages, and one for each kind that needs a manual step.
+ * Returns one error per store whose data would be left behind, and per guard that stops the build. If there are
+ * none, returns for each cluster and target one warning for all refused changes, one for all outages, and one for each
+ * kind that needs a manual step.
  */
 export function diagnose(differences: readonly Difference[]): readonly Diagnostic[] {
   const used = new Set<Allowance>();

@@ -8,14 +8,14 @@ import { index, openHistory } from "../../base/host/git-history.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
+import { mainFiles, readStamp } from "../../compiler/emit/stamp.ts";
 import type { Difference } from "../changes/difference.ts";
 import { sourcesOf } from "../changes/files/snapshot.ts";
 import { isUnaccepted } from "../changes/kind.ts";
 import { isInside } from "../repository/files/sources.ts";
 import { realFolder } from "./destinations.ts";
 import { filesInGit, type GitRevision, isEmitted, restoreCommand } from "./earlier/in-git.ts";
-import { fileNamesOf, mainFiles } from "./earlier/on-disk.ts";
+import { fileNamesOf } from "./earlier/on-disk.ts";
 import type { FileState } from "./file-states.ts";
 
 /** The advice after a build for a later release series, such as from 2.5 to 2.6. */

@@ -102,7 +102,9 @@ const unsafeStoreRestart = defineChange({
 
     const step = comparison.chartEdits.find(({ isStep }) => isStep);
     const helpForProgram =
-      `${isSynced(comparison.after) ? "Before you merge this change, suspend syncing and" : "Before you apply this change,"} ` +
+      (isSynced(comparison.after)
+        ? "Before you merge this change, suspend syncing and "
+        : "Before you apply this change, ") +
       "run `milvusc stop`, which stops the cluster and keeps its data. See `milvusc explain drain`." +
       (step
         ? ` To keep your Helm chart instead, add \`chart ${step.before}\` to \`target helm\`.`

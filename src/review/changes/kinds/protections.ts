@@ -171,7 +171,8 @@ export const unprotectedPort = defineChange({
 });
 
 function exampleWith(setting: string): string {
-  return `distributed < milvus 2.6.27; authorization on { root secret root${setting} }; target k8s { network-policies off } >`;
+  const authorization = `authorization on { root secret root${setting} }`;
+  return `distributed < milvus 2.6.27; ${authorization}; target k8s { network-policies off } >`;
 }
 
 function protectsManagement(view: View): boolean {

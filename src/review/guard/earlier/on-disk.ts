@@ -7,7 +7,7 @@ import { type FolderEntries, listEntries } from "../../../base/host/entries.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
-import { readStamp, type Stamp } from "../../../compiler/emit/stamp.ts";
+import { mainFiles, readStamp, type Stamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { checkServicesName } from "../../../compiler/model/service-names.ts";
 import { isYamlName } from "../../repository/files/folders.ts";
@@ -47,8 +47,6 @@ export function emittedBelow(request: Pick<BuildRequest, "host">, root: string):
   searches.set(root, result);
   return result;
 }
-
-export const mainFiles = ["compose.yaml", "kustomization.yaml", "values.yaml", "milvus.yaml"];
 
 /** A search that is quick enough for every build. It reads only main files, and only in the nearest folders. */
 export function emittedNear(host: Host, folders: readonly string[]): readonly EmittedFiles[] {

@@ -12,7 +12,7 @@ import {
 } from "../../../base/host/git-history.ts";
 import { type Host, HostError } from "../../../base/host/host.ts";
 import { createCache, once } from "../../../base/text/once.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { mainFiles, readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Snapshot } from "../../changes/files/snapshot.ts";
 import { folderText } from "../../repository/files/folders.ts";
 import { contentOf, isInside, standardInput } from "../../repository/files/sources.ts";
@@ -20,13 +20,7 @@ import { fileOf, fromHere, isSameFolder, realFolder } from "../destinations.ts";
 import type { NewFiles } from "../file-states.ts";
 import type { BuildRequest } from "../request.ts";
 import { type GitRevision, isGitLimit } from "./in-git.ts";
-import {
-  type EmittedFiles,
-  emittedBelow,
-  filesOfCluster,
-  isOfCluster,
-  mainFiles,
-} from "./on-disk.ts";
+import { type EmittedFiles, emittedBelow, filesOfCluster, isOfCluster } from "./on-disk.ts";
 import {
   filesOfFormerName,
   hasReplaced,

@@ -8,9 +8,7 @@
 
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
-import type { SourceFile } from "../../../base/text/source.ts";
-import { toolVersion } from "../../../base/version.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { mainFiles, readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
@@ -18,7 +16,7 @@ import { originalsIn } from "../../changes/files/folder.ts";
 import type { SnapshotPair } from "../../changes/files/pairing.ts";
 import { type Snapshot, sourcesOf, treeOf } from "../../changes/files/snapshot.ts";
 import type { DiffSide } from "../../changes/files/versions.ts";
-import { mainFiles } from "../../guard/earlier/on-disk.ts";
+import { isFromOtherRelease } from "../../changes/other-release.ts";
 import { isYamlName, readFolder } from "../files/folders.ts";
 import { contentOf } from "../files/sources.ts";
 import type { Session } from "../session.ts";
@@ -51,14 +49,10 @@ export async function withBuiltFiles(
     : pair;
 }
 
-/** The search for inputs expects trees, as generated files are. A file with errors stays text, and is reported later. */
+/** The search for inputs expects trees, as generated files are. A broken file stays text, and is reported later. */
 async function parsed(snapshot: Snapshot): Promise<Snapshot> {
   const files = sourcesOf(snapshot).map(async (source) => (await treeOf(source)).value ?? source);
   return { ...snapshot, files: await Promise.all(files) };
-}
-
-function isFromOtherRelease({ text }: SourceFile): boolean {
-  return readStamp(text)?.toolVersion !== toolVersion;
 }
 
 const hasChangedYaml = once((git: Commit): boolean => git.changedPaths().some(isYamlName));
@@ -107,7 +101,7 @@ function listMainFilesOf(host: Files, git: Commit, { deployment, origins }: Reso
   });
 }
 
-/** Returns the targets of `--target`. For cluster files without a `target` block, it falls back on the committed ones. */
+/** Returns the targets of `--target`. Without those and any `target` block, it returns the committed ones. */
 export function chooseTargets(
   { git, targets }: Session,
   sides: readonly DiffSide[],
