@@ -169,7 +169,8 @@ const status: Fields<StatusJson> = {
         {
           code:
             "One of `crash`, `out-of-memory`, `unready`, `stopped`, `paused`, `unstarted`, `refused-start`, " +
-            "`unpullable-image`, `unschedulable`, `lost-node`, `ended-pod`, `undeleted`, `leaving`, `orphan` or `missing`.",
+            "`unpullable-image`, `unschedulable`, `lost-node`, `ended-pod`, `undeleted`, `leaving`, " +
+            "`orphan` or `missing`.",
           message: "The problem, as text.",
         },
       ],

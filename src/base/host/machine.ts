@@ -138,7 +138,12 @@ function createTemporaryFolder(): string {
 
 /** Returns seconds since 1970 as a time in UTC, such as `2026-12-24T09:30:00Z`. */
 export function formatTime(seconds: number): string {
-  return new Date(seconds * 1000).toISOString().replace(/\.\d+Z$/, "Z");
+  return formatExactTime(seconds).replace(/\.\d+Z$/, "Z");
+}
+
+/** Returns what `formatTime` does, with milliseconds. */
+export function formatExactTime(seconds: number): string {
+  return new Date(seconds * 1000).toISOString();
 }
 
 function attempt<T>(action: () => T): T | undefined {

@@ -34,7 +34,7 @@ export interface Crash {
   /** Docker forgets it when it starts the container again. */
   readonly exitCode: number | undefined;
   readonly memoryLimit: number | undefined;
-  /** Docker may not report a kill for lack of memory. On Kubernetes, the same exit code usually follows a failed probe. */
+  /** Docker may not report a kill for lack of memory. On Kubernetes, its exit code may follow a failed probe. */
   readonly mayBeOutOfMemory: boolean;
   /** How often it has ended in its whole life, this time included. */
   readonly exits: number;
@@ -46,7 +46,7 @@ export interface Crash {
 export const startSeconds = 180;
 /** For so long after its start, a program may be too busy to answer. */
 const busySeconds = 30;
-/** How long a replica may wait for its image, its volumes and the services before it, or try one start after another. */
+/** How long a replica may wait for its image, its volumes and other services, or try one start after another. */
 export const longestWaitSeconds = 900;
 /** How long a controller, a provisioner or a kubelet may take to do what is due. */
 export const patienceSeconds = 60;

@@ -463,6 +463,7 @@ describe("Kubernetes", () => {
 
   test("a Service leads nowhere until a pod passes its probe", async () => {
     const pods = roles.map((role) => pod(role));
+    pods[0].spec.containers[0].startupProbe = { periodSeconds: 60, failureThreshold: 1440 };
     Object.assign(pods[0].status.containerStatuses[0], { ready: false, started: false });
     const found = await look({ pods }, ["--write"]);
     expect([summary(found), found.checks.at(-1).outcome]).toEqual(["starting", "unknown"]);

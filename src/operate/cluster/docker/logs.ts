@@ -1,5 +1,6 @@
 /** Chooses the commands that print the logs of a Compose project's containers. */
 
+import { formatExactTime } from "../../../base/host/machine.ts";
 import type { LogCommand, LogOptions } from "../components.ts";
 import type { Container } from "../observations/observations.ts";
 import { labelOf } from "./objects.ts";
@@ -34,12 +35,9 @@ function askForContainer(
   const flags =
     until === undefined
       ? listFlags(options)
-      : [
-          ...listFlags({ ...options, tail: undefined }),
-          `--until=${new Date(until * 1000).toISOString()}`,
-        ];
+      : [...listFlags({ ...options, tail: undefined }), `--until=${formatExactTime(until)}`];
 
-  // Unlike Docker itself, Compose prints a container's standard error with its other lines. podman-compose has no index.
+  // Unlike Docker itself, Compose prints standard error with the other lines. podman-compose has no `--index`.
   const index = labelOf(raw, "container-number");
   const command =
     project.hasDockerCompose && index !== undefined

@@ -8,7 +8,7 @@ import { ApplicationFacts } from "./applications.ts";
 import { ClientRequest } from "./client-request.ts";
 import { EngineHost } from "./host.ts";
 import { Isolation } from "./isolation.ts";
-import { Deletion, Goal, PodPlace, UnreadyNode, VolumeReach } from "./placement.ts";
+import { Deletion, Goal, PodFacts, UnreadyNode, VolumeReach } from "./placement.ts";
 import { Reads } from "./reads.ts";
 import { Release } from "./release.ts";
 import { SavedFiles } from "./saved-files.ts";
@@ -132,25 +132,8 @@ const Container = z.object({
   name: text,
   /** The Compose service, or the Deployment or StatefulSet. */
   service: text,
-  /** On Kubernetes: the container's name in its pod, and what owns the pod. */
-  pod: maybe(
-    z.object({
-      container: text,
-      owner: text,
-      isInit: flag,
-      place: maybe(PodPlace),
-      /** Set while the pod's condition `Ready` isn't true. */
-      unreadySince: maybe(number),
-      /** The container runs, and has yet to pass its startup probe. */
-      isInStartup: flag,
-      /** The kubelet no longer reports, so the state of the container is out of date. */
-      hasLostNode: flag,
-      /** Kubernetes won't start any of the pod's containers again. */
-      hasEnded: flag,
-      /** Of a pod that is being deleted: when its grace period ends. */
-      deletedAt: maybe(number),
-    }),
-  ),
+  /** Only on Kubernetes. */
+  pod: maybe(PodFacts),
   project: maybe(text),
   /** The folder from which Compose started it. */
   folder: maybe(text),

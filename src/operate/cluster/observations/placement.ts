@@ -26,6 +26,24 @@ export const PodPlace = z.object({
   budget: maybe(Budget),
 });
 
+/** What a container has from its pod: its name there, the kind of the pod's owner, and the pod's state. */
+export const PodFacts = z.object({
+  container: text,
+  owner: text,
+  isInit: flag,
+  place: maybe(PodPlace),
+  /** Set while the pod's condition `Ready` isn't true. */
+  unreadySince: maybe(number),
+  /** The container runs, and has yet to pass its startup probe. */
+  isInStartup: flag,
+  /** The kubelet no longer reports, so the state of the container is out of date. */
+  hasLostNode: flag,
+  /** Kubernetes won't start any of the pod's containers again. */
+  hasEnded: flag,
+  /** Of a pod that is being deleted: when its grace period ends. */
+  deletedAt: maybe(number),
+});
+
 export const UnreadyNode = z.object({
   name: text,
   since: maybe(number),

@@ -272,7 +272,10 @@ function findShortage(
     const pods = requests.filter((request) => request >= size).length;
     const places = sum(capacities.map((capacity) => Math.floor(capacity / size)));
     if (pods === 1 && places === 0)
-      return `one pod requests ${format(size)} of ${resource}, but ${have} at most ${format(Math.max(...capacities))} each`;
+      return (
+        `one pod requests ${format(size)} of ${resource}, ` +
+        `but ${have} at most ${format(Math.max(...capacities))} each`
+      );
     if (pods > places)
       return (
         `${pods} pods request at least ${format(size)} of ${resource} each, but ${have} space for ` +

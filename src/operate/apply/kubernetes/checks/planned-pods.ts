@@ -1,4 +1,5 @@
-/** The pods that the scheduler will get after the steps: as admission will have changed them, and with their volumes. */
+/** The pods that the scheduler will get: as admission will have changed them, and with their volumes. */
+import { compareText } from "../../../../base/text/lists.ts";
 import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import {
   kinds,
@@ -97,7 +98,7 @@ function nameMember({ metadata, spec }: KubeObject, index: number): string {
 
 /**
  * Returns `spec` with what the newest running pod has beyond its own template. Admission has added that, and will add
- * it again. A dry run may not show it, because it may be forbidden, and a webhook may skip a pod that has no controller.
+ * it again. A dry run may not show it, because it may be forbidden, and a webhook may skip the test pod.
  */
 function withAdditions(
   spec: Fields,
@@ -105,7 +106,7 @@ function withAdditions(
   pods: readonly KubeObject[],
 ): Fields {
   const createdAt = ({ metadata }: KubeObject): string => String(metadata.creationTimestamp);
-  const newest = pods.toSorted((a, b) => createdAt(a).localeCompare(createdAt(b))).at(-1);
+  const newest = pods.toSorted((a, b) => compareText(createdAt(a), createdAt(b))).at(-1);
   // What a pod of an earlier template has in addition may come from that template.
   if (newest === undefined || !workload?.status?.updatedReplicas) return spec;
 

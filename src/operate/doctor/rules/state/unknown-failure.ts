@@ -79,7 +79,7 @@ export const unknownFailure = defineSystemRule({
         stateOf(first, system),
         ...(first.health === "healthy" && first.pod?.unreadySince !== undefined
           ? [
-              "it passes its own probe, but its pod isn't Ready, so check the pod's other containers and readiness gates",
+              "it passes its probe, but its pod isn't Ready: check the other containers and readiness gates",
             ]
           : []),
         ...lines,
