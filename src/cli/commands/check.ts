@@ -239,8 +239,13 @@ async function fixYamlFiles(call: Call, { checked = [] }: ComparedOutcome): Prom
   return await fixYaml(checked, loadPlatform, call.has("unsafe-fixes"));
 }
 
-async function previewYamlFixes({ checked = [] }: ComparedOutcome): Promise<FixPreview> {
-  if (checked.every(({ findings }) => findings.length === 0))
+async function previewYamlFixes({
+  checked = [],
+  diagnostics,
+  old,
+}: ComparedOutcome): Promise<FixPreview> {
+  const hasNews = diagnostics.some((finding) => !old?.has(finding));
+  if (!hasNews || checked.every(({ findings }) => findings.length === 0))
     return { fixes: [], isCertain: true, withCaution: (finding) => finding };
   return (await import("../../review/fix/preview.ts")).previewFixes(checked);
 }

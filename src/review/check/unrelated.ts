@@ -47,7 +47,10 @@ export function isUnrelatedCommit(host: Host, named: readonly string[] = []): bo
   const index = readIndex(host, top);
   if (!index.every(({ isWatched }) => isWatched)) return false;
   if (changes.some(({ id }) => isPartOfChart(id, index))) return false;
-  if (index.some(({ path, isLink }) => isLink && mayLinkTo(host, path, paths))) return false;
+  // A link gives a file another name. A broken one may have led to a deleted file.
+  const deletes = changes.some(({ state }) => state === "deleted");
+  const targets = index.filter(({ isLink }) => isLink).map(({ path }) => host.realPath(path));
+  if (targets.some((target) => (target === undefined ? deletes : paths.has(target)))) return false;
 
   // No referrer has changed, so the disk answers for HEAD too.
   const names = [...new Set(changes.map(({ id }) => basename(id)))];
@@ -77,12 +80,6 @@ function isPartOfChart(changed: string, index: readonly IndexEntry[]): boolean {
     .filter(({ id }) => id.endsWith("Chart.yaml"))
     .map(({ id }) => id.slice(0, -"Chart.yaml".length))
     .some((folder) => changed.startsWith(folder) && changed !== `${folder}README.md`);
-}
-
-/** A link gives a file another name. A broken one may have led to a deleted file. */
-function mayLinkTo(host: Host, link: string, paths: ReadonlySet<string>): boolean {
-  const target = host.realPath(link);
-  return target === undefined || paths.has(target);
 }
 
 /** Returns the files that can name an input, with the `.env` beside them, which Git often ignores. */

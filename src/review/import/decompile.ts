@@ -4,7 +4,6 @@
  */
 
 import { compareText } from "../../base/text/lists.ts";
-import { once } from "../../base/text/once.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
@@ -142,16 +141,20 @@ export function resolveProgram(
   return withNames(resolveAlone(source, knownCodes), view);
 }
 
-const resolutionsByText = once((_yamlFile: SourceFile) => new Map<string, Resolution>());
+/** The latest resolutions by their text, the least recently used first. */
+const resolutions = new Map<string, Resolution>();
+const mostResolutions = 32;
 
 /**
  * Returns what `resolveProgram` does, but its spans may belong to an earlier source with the same text. Trying other
- * chart versions and trying fixes write the same text for a YAML file again and again.
+ * chart versions and trying fixes write the same text for a YAML file again and again, and so do similar deployments.
  */
 export function resolveCached(source: SourceFile, view: View): Resolution {
-  const resolutions = resolutionsByText(view.root.at.source);
   const resolution = resolutions.get(source.text) ?? resolveAlone(source, []);
+  resolutions.delete(source.text);
   resolutions.set(source.text, resolution);
+  if (resolutions.size > mostResolutions)
+    resolutions.delete(resolutions.keys().next().value as string);
   return withNames(resolution, view);
 }
 

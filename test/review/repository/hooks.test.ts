@@ -532,6 +532,17 @@ describe("a commit of notes and source code", () => {
   const withEnvFile = (path) => compose.replace('ports: ["127', `env_file: ["${path}"]\n    $&`);
   const [good, bad] = ["TZ=UTC\n", "ETCD_ROOTPATH=other\nCOMMON_STORAGETYPE=locl\n"];
 
+  test("takes the shortcut beside a broken link, unless it deletes a file", async () => {
+    symlinkSync("gone.txt", join(repository.top, "link.env"));
+    commit({ "compose.yaml": compose, "notes.txt": good });
+    stage({ "README.md": "# Shop\n" });
+    expect(await runDiff()).toMatch(shortcut);
+
+    repository.remove("notes.txt");
+    stage();
+    expect(await runDiff()).not.toMatch(shortcut);
+  });
+
   test("passes both YAML hooks, although comments, links and tools name its files", async () => {
     commit({
       "compose.yaml": `# See README.md.\nx-help: https://example.com/README.md\n${broken}`,

@@ -39,7 +39,10 @@ export function noLandmarks(): Landmarks {
 
 /** Whether the files may have a deployment that only a tool can evaluate, or an overlay around one. */
 export function needsTools({ kustomizations, installers, charts, templates }: Landmarks): boolean {
-  return [kustomizations, installers, charts, templates].some(({ length }) => length > 0);
+  return (
+    [kustomizations, charts, templates].some(({ length }) => length > 0) ||
+    installers.some(({ text }) => text.includes("ApplicationSet"))
+  );
 }
 
 const installer = /\bkind["']?: *["']?(?:Application|Kustomization|HelmRelease)|^releases:/m;
