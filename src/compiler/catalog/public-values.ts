@@ -175,6 +175,11 @@ function isKnownName(name: string): boolean {
 /** Milvus and the data check also read a key from a variable with their own prefix. */
 function findInAnyLine(name: string): ConfigurationKey | undefined {
   const written = name.replace(/^(?:MILVUS_CONF|DATA_CHECK)_/, "");
-  const found = lines.flatMap((line) => findKey(line.name, written) ?? []);
-  return (found.find(({ isWithin }) => !isWithin) ?? found[0])?.key;
+  let map: ConfigurationKey | undefined;
+  for (const line of lines.toReversed()) {
+    const found = findKey(line.name, written);
+    if (found?.isWithin === false) return found.key;
+    map ??= found?.key;
+  }
+  return map;
 }

@@ -225,6 +225,13 @@ test("the value of a key is hidden if a fix takes the key for that of a secret",
   expect(errors).not.toContain("Canary");
 });
 
+test("a help that repeats a misplaced variable leaves out its value, even a short one", async () => {
+  const files = { "a.mvs": 'cluster a standalone < milvus 2.6.20; variables { LICENSE "Zq7x" } >' };
+  const { errors } = await milvusc(["check", "a.mvs"], { files });
+  expect(errors).toContain('LICENSE "(not shown)"');
+  expect(errors).not.toContain("Zq7x");
+});
+
 test("a password that a ConfigMap has under an ordinary name is hidden there", async () => {
   const env = `env:
             - { name: ETCD_ENDPOINTS, value: "etcd.example.com:2379" }

@@ -96,6 +96,8 @@ interface SecretValue {
   readonly mayBeName: boolean;
   /** It is spelt like one too, so another file that has it outside its secrets uses it as a name. */
   readonly looksLikeName: boolean;
+  /** It is only hidden where a message puts it in quotes. */
+  readonly needsQuotes: boolean;
 }
 
 const plainName = /^(?:[a-z._-]+|\d+)$/;
@@ -121,6 +123,7 @@ const valuesOf = once(({ source, ranges }: Secrets) => {
           text: lowerCase(text),
           mayBeName: kind === "secret-data" || kind === "unknown" || plainName.test(text),
           looksLikeName: kind === "unknown" || plainName.test(text),
+          needsQuotes: kind === "unknown" && text.length < leastUnknownLength,
         }),
       ),
   );
@@ -144,7 +147,7 @@ function lowerCase(text: string): string {
 /** The forms in which a message may quote a secret. */
 function spellingsOf(written: string, kind: SecretRange["kind"]): readonly string[] {
   if (kind === "private") return [];
-  if (kind === "unknown") return written.length < leastUnknownLength ? [] : [written];
+  if (kind === "unknown") return [written];
   // The words of a path, such as `alerts`, are no secret.
   if (kind === "webhook")
     return [written, ...(written.match(/\w[\w.-]{5,}/g) ?? [])].filter(
@@ -192,8 +195,13 @@ function replaceValues(
   if (byHead.size === 0) return text;
   const lower = lowerCase(text);
 
-  const isAt = (index: number, { text: value, mayBeName, looksLikeName }: SecretValue): boolean => {
+  const isAt = (
+    index: number,
+    { text: value, mayBeName, looksLikeName, needsQuotes }: SecretValue,
+  ): boolean => {
     if (/[a-z\d]/.test(lower[index + value.length] ?? "") || !lower.startsWith(value, index))
+      return false;
+    if (needsQuotes && (text[index - 1] !== '"' || text[index + value.length] !== '"'))
       return false;
     if (!mayBeName) return true;
     // Hiding a word that the file or our own sentence uses anyway would only reveal that it is the password.
