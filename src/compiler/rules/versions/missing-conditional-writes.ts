@@ -20,8 +20,8 @@ const disabling = `\`config { ${conditionWriteKey} disable }\``;
 
 const withoutSetting = {
   why:
-    "Milvus 2.6.24 and later won't start. If the cluster used a different object store before, nothing stops a second process " +
-    "from writing to the same log.",
+    "Milvus 2.6.24 and later won't start. If the cluster used a different object store before, nothing stops " +
+    "a second process from writing to the same log.",
   help: `Add ${disabling}, so that Woodpecker uses locks in etcd instead.`,
 } as const;
 

@@ -34,7 +34,7 @@ import { argumentFor } from "./passwords.ts";
 export function withGroupsApart(view: View): View {
   // On Helm, `group` becomes `replicaResourceGroups`, so a role's own `groups` stay among the overrides.
   const hasOwnGroups = view.workloads.some(({ groups }) => groups?.some(({ node }) => node));
-  if (view.target === "helm" && hasOwnGroups) return view;
+  if (view.chart && hasOwnGroups) return view;
 
   const all = view.workloads.flatMap(byResourceGroup);
   const grouped = all.filter((one) => resourceGroupOf(one) !== undefined);
