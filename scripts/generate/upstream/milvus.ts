@@ -36,7 +36,7 @@ export function updateMilvus(clone: Clone): Update {
       defaults: listChangedDefaults(Object.fromEntries(used), line),
       places: listNewPlaces(updated.keys, line),
       images: listNewParts(clone, line.keysKnownUpTo, newest),
-      step: `Read the release notes, and raise \`newest\` and \`keysKnownUpTo\` to ${newest} in versions/${line.name}.ts.`,
+      step: `Read the notes of Milvus ${newest}, and raise \`newest\` and \`keysKnownUpTo\` to it.`,
     };
   });
 
