@@ -91,6 +91,9 @@ export const operatorKeys: Readonly<Record<string, string>> = {
   rollingMode: "rollingMode",
   runWithSubProcess: "ROLE.runWithSubProcess",
   toolImage: "toolImage",
+  toolResources: "ROLE.toolResources",
+  additionalPort: "ROLE.additionalPort",
+  serviceIPFamilyPolicy: "ROLE.serviceIPFamilyPolicy",
 };
 
 /** Settings that do a part of a field's job. */
