@@ -7,6 +7,7 @@ import type { Difference } from "../../review/changes/difference.ts";
 import { nameRank, withAccess } from "../../review/changes/headings.ts";
 import { type Change, isAtLeastRank, ranks } from "../../review/changes/kind.ts";
 import { notFollowedClause, perhapsInputsLine } from "../../review/changes/render.ts";
+import type { ReportedFile } from "../../review/changes/reported.ts";
 import { labelOf } from "../../review/changes/subject.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
@@ -48,11 +49,7 @@ export function briefReport(
 
   if (lines.length > 0) lines.push(`See \`${fullCommand(call)}\``);
 
-  // Most commits change some file that could be an input, such as the manifest of another application.
-  const concernsMilvus =
-    files.some((file) => file.kind || !["unrelated", "not-followed"].includes(file.class)) ||
-    differences.some(({ warnings }) => warnings.some(({ code }) => code === "failed-render"));
-  if (lines.length === 0 && !concernsMilvus) return "";
+  if (lines.length === 0 && !concernsMilvus(differences, files)) return "";
 
   const gaps = [
     ...omitted.map((path) => `not compared: ${path}`),
@@ -60,6 +57,24 @@ export function briefReport(
     ...perhapsInputsLine(files),
   ];
   return [...lines, ...gaps].map((line) => `${line}\n`).join("");
+}
+
+/** Most commits change some file that wasn't followed, such as the manifest of another application. */
+function concernsMilvus(
+  differences: readonly Difference[],
+  files: readonly ReportedFile[],
+): boolean {
+  const own = differences
+    .flatMap(({ after }) => after?.found?.sources ?? [])
+    .map(({ name }) => name.replaceAll("\\", "/"));
+  const isOfMilvus = (file: ReportedFile): boolean =>
+    file.class === "not-followed"
+      ? file.kind !== undefined || own.includes(file.path)
+      : file.class !== "unrelated";
+  return (
+    files.some(isOfMilvus) ||
+    differences.some(({ warnings }) => warnings.some(({ code }) => code === "failed-render"))
+  );
 }
 
 /** Returns the command that prints the whole report. It names a commit, because HEAD has the edit after the commit. */

@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { compose } from "../../compiler/read/support.ts";
 import { createRepository } from "../../support/repository.ts";
 import { lastLineOf } from "../lines.ts";
-import { application, resource } from "./support.ts";
+import { application, release, resource } from "./support.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const hooks = parse(readFileSync(join(root, ".pre-commit-hooks.yaml"), "utf8"));
@@ -153,6 +153,12 @@ test.each([
   expect(await runHook("check-yaml", "--strict")).toBe("0 ");
   expect(await runHook("check", "--strict", ".")).toBe("0 ");
   expect(await runHook("diff")).toBe("0 ");
+});
+
+test("the diff hook says that it hasn't followed an edit beside a release in the same file", async () => {
+  commit({ "search/milvus.yaml": `${release()}---\n${application}` });
+  stage({ "search/milvus.yaml": `${release()}---\n${application.replace("1.4", "1.5")}` });
+  expect(await runHook("diff")).toBe("0 1 file not followed\n");
 });
 
 test("a commit that only gets a new message passes", async () => {
