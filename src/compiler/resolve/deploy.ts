@@ -280,7 +280,7 @@ function planAll(
       context,
       component,
       settings,
-      withLocalObjects(role.sized, workload, clusterContext.objects.product),
+      withLocalObjects(context, role.sized, workload, clusterContext.objects.product),
       maxCount === undefined ? defaultRoleSizes(name) : autoscaledRoleSizes(name),
     ),
   }));
@@ -318,7 +318,7 @@ function planProduct(
   bound = context.cluster.body.get(name),
 ): Plan {
   const product = productOf(name) as Product;
-  const sized = sizedProduct(workload, product, count, context.mode);
+  const sized = sizedProduct(context, workload, product, count);
   const sizes = mergeSizes(context, name, bound?.settings, sized, product.defaultSizes(count));
   return product.plan(clusterContext, count, sizes);
 }

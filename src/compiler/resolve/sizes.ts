@@ -5,6 +5,7 @@ import {
   argumentOf,
   type Body,
   type Bound,
+  entriesOf,
   hasWord,
   kindOf,
   numberOf,
@@ -14,7 +15,6 @@ import {
 import type { DefaultSizes, Footprint, Product, Sized, Sizes } from "../catalog/catalog.ts";
 import { findRepository, imageOfRelease } from "../catalog/images.ts";
 import type { KeyValues } from "../catalog/keys/values.ts";
-import type { Mode } from "../catalog/lines.ts";
 import { loadedCopies, loadGroupsIn } from "../catalog/sizing/copies.ts";
 import { type Demand, demandOf, type WrittenSize } from "../catalog/sizing/derive.ts";
 import { estimateStore, leastDiskOf, withLeastDisk } from "../catalog/sizing/disks.ts";
@@ -61,27 +61,36 @@ type DerivedSize = ReturnType<typeof withLeastDisk>;
 
 /** Returns the size of a dependency's processes, derived from the workload. */
 export function sizedProduct(
+  context: DeployContext,
   planned: SizedWorkload | undefined,
   product: Product,
   count: number,
-  mode: Mode,
 ): DerivedSize {
   if (planned === undefined) return undefined;
   return withLeastDisk(
-    estimateStore(product, planned.storeFootprint, mode),
-    product.defaultSizes(count).diskBytes,
+    estimateStore(product, planned.storeFootprint, context.mode),
+    leavesDisksToChart(context) ? undefined : product.defaultSizes(count).diskBytes,
     leastDiskOf(planned.workloads, product, count),
   );
 }
 
 /** Returns the size of a role. With `storage local`, the disk of a standalone instance also holds the objects. */
 export function withLocalObjects(
+  context: DeployContext,
   size: Sized | undefined,
   planned: SizedWorkload | undefined,
   objects: Product,
 ): DerivedSize {
   if (planned === undefined || size === undefined || objects.name !== "local") return size;
-  return withLeastDisk(size, standaloneDiskBytes, leastDiskOf(planned.workloads, objects, 1));
+  const usualBytes = leavesDisksToChart(context) ? undefined : standaloneDiskBytes;
+  return withLeastDisk(size, usualBytes, leastDiskOf(planned.workloads, objects, 1));
+}
+
+/** With `defaults chart`, a disk that the sizing tool doesn't cover has the chart's size, not that of milvusc. */
+function leavesDisksToChart({ cluster }: DeployContext): boolean {
+  return entriesOf(cluster.body, "target").some(({ settings }) =>
+    hasWord(settings.get("defaults"), "chart"),
+  );
 }
 
 /** Explicit sizes override those derived from `workload`, which override the defaults. */

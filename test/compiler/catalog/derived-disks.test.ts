@@ -60,6 +60,16 @@ test("another queue or further bookies resize no disk", () => {
   expect(disksWith("pulsar(5)")).toEqual(disksWith("pulsar(3)"));
 });
 
+test("`defaults chart` keeps the chart's disk for a store that the sizing tool doesn't cover", async () => {
+  const text = `cluster a standalone < milvus 2.6.27; workload { vectors 60M; dim 768; index ivf_pq }
+    storage kafka, minio; target operator { out "deploy"; defaults chart } >`;
+  const { exit, errors, files } = await milvusc(["build"], { files: { "cluster.mvs": text } });
+
+  expect(exit, errors).toBe(0);
+  // That one size is MinIO's.
+  expect(files["deploy/milvus.yaml"].match(/size: \d+Gi/g)).toHaveLength(1);
+});
+
 // The sizes are those that release 0.19 derived.
 test.each([
   ["helm", "distributed", "vectors 2M; dim 1536", "", "storage minio { disk 30Gi }"],

@@ -178,24 +178,24 @@ describe("a limit of size", () => {
 describe("the disks of a workload", () => {
   const workload = "workload { vectors 10M; dim 768 }";
 
+  // These disks hold the data at rest, but not during the first load.
   test.each([
-    [cluster(workload, "standalone"), "storage minio { disk 124Gi }"],
-    [cluster(`${workload}; storage seaweedfs`), "seaweedfs { disk 177Gi }"],
-    [cluster(`${workload}; storage local`, "standalone"), "standalone { disk 124Gi }"],
-    [cluster(`${workload}; storage kafka(3), minio(4)`), "kafka(3) { disk 58Gi }, minio(4) >"],
-    [cluster(`${workload}; storage kafka { disk 5Gi }, minio(4)`), "kafka { disk 58Gi }"],
-    [cluster(`${workload}; storage pulsar, minio(4)`), "pulsar { disk 60Gi }"],
+    [cluster(`${workload}; storage minio { disk 67Gi }`, "standalone"), "minio { disk 124Gi }"],
+    [cluster(`${workload}; storage seaweedfs { disk 96Gi }`), "seaweedfs { disk 177Gi }"],
     [
-      cluster(
-        "workload { vectors 50M; dim 768 }; storage kafka, minio(4); target helm { defaults chart }",
-      ),
-      "kafka { disk 287Gi }",
+      cluster(`${workload}; storage local; standalone { disk 50Gi }`, "standalone"),
+      "standalone { disk 124Gi }",
     ],
     [
+      cluster(`${workload}; storage kafka(3) { disk 29Gi }, minio(4)`),
+      "kafka(3) { disk 58Gi }, minio(4) >",
+    ],
+    [cluster(`${workload}; storage pulsar { disk 30Gi }, minio(4)`), "pulsar { disk 60Gi }"],
+    [
       cluster(
-        "workload { vectors 50M; dim 768; index diskann }; storage kafka { disk 287Gi }, minio",
+        "workload { vectors 50M; dim 768 }; storage kafka { disk 144Gi }, minio(4); target helm { defaults chart }",
       ),
-      "minio { disk 510Gi }",
+      "kafka { disk 287Gi }",
     ],
   ])("%s gets a warning, also in production, and then %s", async (text, expected) => {
     const { errors } = await run(["check", "--as", "production"], text);
@@ -208,9 +208,9 @@ describe("the disks of a workload", () => {
     expect(await findingIn(fixed)).toBeUndefined();
   });
 
-  test("keep their derived size, which is no limit on Compose", async () => {
+  test("get the size that the warning would ask for, which is no limit on Compose", async () => {
     const text = cluster(workload, "standalone");
-    expect((await run(["build", "--target", "k8s"], text)).output).toContain("storage: 67Gi");
+    expect((await run(["build", "--target", "k8s"], text)).output).toContain("storage: 124Gi");
     expect((await run(["check", "--target", "compose"], text)).errors).not.toContain(
       "workload-exceeds-disk",
     );

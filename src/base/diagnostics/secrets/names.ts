@@ -39,7 +39,7 @@ const harmlessName = new RegExp(
     "existing[_-]?secret|secret_?key_?ref|automount|kubernetes\\.io/",
     "(?:pull|tls|use|create)[_-]?secret$|cluster[_-]token$",
     "(?:topology|partition|clustering|primary|label)key$",
-    "(?:name|ref|file|path|dir|length|enabled|mode|type|ttl|timeout|seconds)$",
+    "(?:name|ref|file|path|dir|length|enabled|mode|type|ttl|timeout|seconds|algorithm|endpoints)$",
   ].join("|"),
   "i",
 );

@@ -3,7 +3,6 @@ import { findKey } from "../../catalog/configuration.ts";
 import { choices } from "../../catalog/keys/checks.ts";
 import { isUnknownPatch } from "../../catalog/version.ts";
 import { intervalVariable, lookSeconds } from "../../model/data-check.ts";
-import { parseDuration } from "../../model/quantity.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { write } from "../fixes.ts";
@@ -34,7 +33,7 @@ export const invalidConfigValue = defineRule({
           at: ["components", component, "variables", intervalVariable],
           params: { variable: intervalVariable, value },
           why: `The data check would ignore the value, and run every ${lookSeconds(deployment)} seconds.`,
-          help: `Write the number without a unit, as in \`${intervalVariable} "${Math.ceil(parseDuration(value) || 30)}"\`.`,
+          help: `Write the number without a unit, as in \`${intervalVariable} "30"\`.`,
         });
     }
 

@@ -1,9 +1,9 @@
 /** Finds the edits of Helm values that replace no pod, and those whose effect is unknown. */
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { chartNamed, isKnownChart } from "../../../compiler/catalog/charts/index.ts";
 import type { ChartEdit } from "../chart/edits.ts";
 import { podOf, splitIntoParts } from "../chart/pods.ts";
+import { releaseOf } from "../chart/release.ts";
 import { type Change, defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { topic } from "../subject.ts";
@@ -22,16 +22,10 @@ export function withUnrecordedChart(
   { after, chartEdits }: Comparison,
 ): readonly Change[] {
   // A change of the chart itself is reported as unknown already.
-  if (
-    after.chart === undefined ||
-    after.isChartAssumed ||
-    !chartEdits.some(({ isStep }) => !isStep)
-  )
-    return changes;
+  const release = chartEdits.some(({ isStep }) => !isStep) ? releaseOf(after) : undefined;
+  if (!release?.isNamed || release.chart.version === release.chart.keysOf) return changes;
 
-  const chart = chartNamed(after.chart.text);
-  if (isKnownChart(chart)) return changes;
-
+  const { chart } = release;
   const gap = notice("unrecorded-chart", { version: chart.version, known: chart.keysOf });
   return changes.map((change) => ({ ...change, gaps: [...(change.gaps ?? []), gap] }));
 }

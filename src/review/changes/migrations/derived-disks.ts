@@ -8,14 +8,14 @@ import { standaloneDiskBytes } from "../../../compiler/catalog/sizing/roles.ts";
 import { formatBytes } from "../../../compiler/model/quantity.ts";
 import { workloadsOf } from "../../../compiler/model/queries.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
-import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
+import type { MigratedCluster, Pin } from "./pin.ts";
 
-/** Keeps the size of the sizing tool. On Compose, a volume has no size. */
+/** Keeps the size of the sizing tool. The volumes of a Compose project have no size. */
 export function derivedDiskPins(cluster: MigratedCluster): readonly Pin[] {
-  const { old, deployment, target } = cluster;
+  const { old, deployment, pinned } = cluster;
   const { mode, milvusVersion } = deployment;
   const workloads = workloadsOf(deployment);
-  if (workloads.length === 0 || target.name === "compose") return [];
+  if (workloads.length === 0 || old.place.project !== undefined) return [];
 
   return deployment.dependencies.flatMap(
     ({ product: name, placement, members }): readonly Pin[] => {
@@ -23,7 +23,8 @@ export function derivedDiskPins(cluster: MigratedCluster): readonly Pin[] {
       const isLocal = name === "local";
       const exists = old.stores.some((store) => isSameFamily(store.product, name));
       if (product === undefined || !exists || (placement !== "deployed" && !isLocal)) return [];
-      if (!isDefault(cluster, ["components", isLocal ? "standalone" : name, "volumes"])) return [];
+      const origin = pinned.origins.get(["components", isLocal ? "standalone" : name, "volumes"]);
+      if (origin?.kind !== "derived") return [];
 
       const bytes = isLocal
         ? (sizeRole(
@@ -39,7 +40,7 @@ export function derivedDiskPins(cluster: MigratedCluster): readonly Pin[] {
       return [
         {
           path: [isLocal ? ["standalone"] : store, ["disk", `${formatBytes(bytes)} not-inherited`]],
-          why: `the disk of ${isLocal ? "standalone" : name} would grow, and Kubernetes can't simply change the PVC of a running store`,
+          why: `the PVC of ${isLocal ? "standalone" : name} would grow, which needs extra steps on Kubernetes`,
           alternative: "To grow the disk later, see `milvusc explain disks`.",
         },
       ];
