@@ -66,8 +66,8 @@ test("`defaults chart` keeps the chart's disk for a store that the sizing tool d
   const { exit, errors, files } = await milvusc(["build"], { files: { "cluster.mvs": text } });
 
   expect(exit, errors).toBe(0);
-  // That one size is MinIO's.
-  expect(files["deploy/milvus.yaml"].match(/size: \d+Gi/g)).toHaveLength(1);
+  // These are the disks of etcd and MinIO. Kafka has none of its own.
+  expect(files["deploy/milvus.yaml"].match(/size: \d+Gi/g)).toEqual(["size: 10Gi", "size: 546Gi"]);
 });
 
 // The sizes are those that release 0.19 derived.
