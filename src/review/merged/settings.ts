@@ -180,7 +180,9 @@ function rootPasswordDifference(comparison: StatedAndMerged): readonly Differenc
 /** Messages end up in the logs of CI. */
 function shown(key: string, value: Pick<Value, "kind" | "text"> | undefined, which = "a"): string {
   if (value?.kind === "symbolic") return value.text;
-  return value?.text && !isPublicSetting(key, value.text) ? `${which} value` : quoted(value?.text);
+  return value?.text && !isPublicSetting(key, value.text)
+    ? `${which} hidden value`
+    : quoted(value?.text);
 }
 
 /** The keys of `config` and of `variables` must arrive. Any other key of the program may be left to the installer. */
