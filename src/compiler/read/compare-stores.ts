@@ -52,8 +52,12 @@ export function compareStores(
     });
   if (before.members !== after.members) differences.push({ kind: "members" });
 
-  if (areExternal && !hasSameAddresses(before, after))
-    differences.push({ kind: "address", sharesServer: sharesAddress(before, after, old, now) });
+  if (areExternal) {
+    // The same short host name leads to another Service in another namespace.
+    const sharesServer = sharesAddress(before, after, old, now);
+    if (!sharesServer || !hasSameAddresses(before, after))
+      differences.push({ kind: "address", sharesServer });
+  }
   for (const name of changedNames(before, after)) differences.push({ kind: "name", name });
 
   const isSwitched = isDiskOff(before) !== isDiskOff(after);
@@ -114,6 +118,7 @@ function locateDisks({ disks }: Store): string {
 }
 
 function sharesAddress(before: Store, after: Store, old: View, now: View): boolean {
+  if (before.addresses.length + after.addresses.length === 0) return true;
   // These ports are ignored, because switching TLS on changes them while the server stays the same.
   const port = before.kind === "queue" ? /:\d+$/ : /:(?:80|443)$/;
   const normalized = (text: string) => text.replace(port, "").replace(/\.(?=:|$)/, "");

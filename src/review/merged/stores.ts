@@ -62,7 +62,7 @@ function describeAddresses(wanted: Store, store: Store): readonly Values[] {
   const listOf = ({ addresses }: Store) => addresses.map(({ text }) => text).toSorted();
   const [stated, deployed] = [listOf(wanted).join(), listOf(store).join()];
   const isOpen = store.addresses.some(({ kind, at }) => kind !== "known" || isGiven(at));
-  if (isOpen) return [];
+  if (stated === deployed || isOpen) return [];
 
   const subject = `${titles[store.kind]}'s address`;
   return [{ subject, stated: quoted(stated), deployed: quoted(deployed), at: store.at }];

@@ -91,3 +91,10 @@ test.each([
   expect(compareStores(before, after, view, view)).toMatchObject(differences);
   expect(isSameStore(before, after, view, view)).toBe(isSame);
 });
+
+test("a short host name is another server in another namespace", () => {
+  const [old, now] = ["a", "b"].map((name) => ({ ...view, place: { namespace: known(name) } }));
+
+  expect(isSameStore(etcd("meta:2379"), etcd("meta:2379"), old, now)).toBe(false);
+  expect(isSameStore(etcd("meta:2379"), etcd("meta.a.svc:2379"), old, now)).toBe(true);
+});
