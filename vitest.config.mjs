@@ -26,6 +26,7 @@ const slow = [
   "compiler/survival/goal",
   "gate",
   "guards/commands",
+  "operate/cluster/agreement",
   "operate/doctor/timeouts",
   "compiler/syntax/limits",
   "docs/recipe*",

@@ -347,9 +347,11 @@ export function findOtherAliases(
   service: Fields,
   key: string,
 ): readonly string[] | undefined {
-  // The engine adds these by itself.
+  // The engine adds these by itself. A tool that copies a container also copies the short ID of the original.
   const isImplicit = (alias: string): boolean =>
-    alias === serviceName || alias === service.hostname || finalName(alias) === finalName(name);
+    [serviceName, service.hostname].includes(alias) ||
+    finalName(alias) === finalName(name) ||
+    /^[\da-f]{12}$/.test(alias);
   const wanted = listOf(fieldsOf(fieldsOf(service.networks)[key]).aliases)
     .map(String)
     .filter((alias) => !isImplicit(alias));
@@ -359,5 +361,7 @@ export function findOtherAliases(
   const isAsWritten =
     actual.length === new Set(wanted).size &&
     wanted.every((alias) => alias.includes("$") || actual.includes(alias));
-  return isAsWritten || String(service.hostname).includes("$") ? undefined : actual;
+  // The host name is among the aliases, so they can't be compared without it.
+  const isHostnameKnown = service.uts === undefined && !String(service.hostname).includes("$");
+  return isAsWritten || !isHostnameKnown ? undefined : actual;
 }
