@@ -22,6 +22,7 @@ export const foreignProject = defineSystemRule({
   source: "docs.docker.com/compose/how-tos/project-name",
   messages: {
     project: message`project name "${"name"}" is already used by containers from another directory`,
+    file: message`project name "${"name"}" is already used by containers from another Compose file`,
     container: message`container name "${"name"}" is already in use`,
   },
   check(system, report) {
@@ -31,7 +32,7 @@ export const foreignProject = defineSystemRule({
     const namesakes = outsiders.filter(({ project }) => project === place);
     const [first] = namesakes;
     if (first !== undefined)
-      report("project", {
+      report(first.folder === system.files?.folder ? "file" : "project", {
         at: file?.place.project?.at,
         seen: [`started from ${first.folder}: ${listed(namesakes.map(({ name }) => name))}`],
         help:
