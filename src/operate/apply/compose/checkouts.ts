@@ -18,7 +18,7 @@ import {
 } from "../../cluster/docker/project.ts";
 import type { Refusal } from "../installer.ts";
 import { listOwnSources, resolveFolder } from "../record/docker.ts";
-import { refuseForeignProject, refuseOtherName } from "../record/renames.ts";
+import { refuseForeignProject, refuseOtherRun } from "../record/renames.ts";
 import { isStore } from "./leftovers.ts";
 import { boundFolderOf } from "./volumes.ts";
 
@@ -38,13 +38,20 @@ const notice = defineNotices({
 /** Returns a refusal if the project is somebody else's, or if these files run under another project name. */
 export function refuseOtherProject(
   project: Project,
-  { containers, outsiders }: Inventory,
+  { containers, outsiders, volumes }: Inventory,
 ): readonly Refusal[] {
   const all = [...containers, ...outsiders]
     .map(({ raw }) => raw)
     .filter((container) => !isOneOff(container));
   const location = locateProject(all, ...describeFiles(project));
-  if (location.kind === "other-name") return [refuseOtherName(project, location.name)];
+  if (location.kind === "other-name")
+    return [
+      refuseOtherRun(
+        project,
+        location.name,
+        volumes.map(({ Name }) => Name),
+      ),
+    ];
   return location.kind === "foreign" ? [refuseForeignProject(project.name, location.origin)] : [];
 }
 

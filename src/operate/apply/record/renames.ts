@@ -5,6 +5,7 @@ import { nameCaveat } from "../../../compiler/project/names.ts";
 import { entriesAt, get } from "../../../compiler/read/node.ts";
 import { projectOfFolder } from "../../../compiler/read/paths.ts";
 import { overriddenProjectName } from "../../../review/changes/pair.ts";
+import { printCommand } from "../../cluster/advice.ts";
 import type { Checkouts } from "../../cluster/docker/namesakes.ts";
 import { isEmittedName } from "../../cluster/docker/ownership.ts";
 import type { Project } from "../../cluster/docker/project.ts";
@@ -144,6 +145,32 @@ export function refuseOtherName(project: Project, former: string, mayBeNew = fal
     remedy: [
       ...adviseOnName(project, former),
       ...(mayBeNew && isNamedByFolder(project) ? [ofNewCheckout] : []),
+    ],
+  };
+}
+
+/** Returns the refusal for files that run as the project `other`. `volumes` are the engine's. */
+export function refuseOtherRun(
+  project: Project,
+  other: string,
+  volumes: readonly string[],
+): Refusal {
+  const { name, built, engine } = project;
+  if (!hasVolumes(project, volumes, name)) return refuseOtherName(project, other);
+
+  const starter = built.view.includer ?? "the cluster file";
+  const down = [engine.program, "compose", "-p", other, "down"];
+  return {
+    code: "other-project",
+    reason:
+      `these files were started as Compose project "${other}", but ${starter} would start project "${name}", ` +
+      "which has volumes of its own",
+    remedy: [
+      "milvusc can't tell which of the two has the data that you need.",
+      `To use the data of "${name}", first remove the containers of "${other}", which keeps their volumes:`,
+      `  ${printCommand(down, engine.tools.environment.context)}`,
+      `If you need the data of "${other}" instead:`,
+      ...adviseOnName(project, other),
     ],
   };
 }

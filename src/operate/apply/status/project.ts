@@ -10,7 +10,7 @@ import type { Refusal } from "../installer.ts";
 import { mayTakeOver } from "../record/allows.ts";
 import { ProjectRecords } from "../record/docker.ts";
 import { refuseNamesake } from "../record/records.ts";
-import { refuseForeignProject, refuseOtherName } from "../record/renames.ts";
+import { refuseForeignProject, refuseOtherRun } from "../record/renames.ts";
 import type { ReadableCluster } from "./status.ts";
 
 /**
@@ -31,7 +31,11 @@ export async function inspectProject(
 
   const project = (location.kind !== "own" && (await openAs(location.name))) || written;
   if (project !== written) {
-    const { reason, remedy } = refuseOtherName(written, project.name);
+    const { reason, remedy } = refuseOtherRun(
+      written,
+      project.name,
+      await written.engine.volumeNames(),
+    );
     written.engine.tools.environment.onWarning([`${reason}.`, ...remedy].join("\n  "));
   }
 
