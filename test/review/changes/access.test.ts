@@ -44,7 +44,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
   ])("%s", async (settings) => {
     expect(
       await accessLines(
-        S(`authorization on { root secret r }; target k8s { ${settings} }`),
+        S(`authorization on { root secret r }; target k8s { clients all; ${settings} }`),
         target,
       ),
     ).toMatchSnapshot();

@@ -97,15 +97,12 @@ function outsideOf(
 }
 
 function publishedPorts(deployment: Deployment, { name }: Component, loopback: boolean) {
-  // Without an `expose`, a login or any of these settings opens the client port.
-  const opensDefault =
-    deployment.authorization ||
-    deployment.tls === "mutual" ||
-    (deployment.targets.k8s ?? []).some(
-      (setting) =>
-        ["clients", "service", "ingress", "gateway"].includes(setting.name) &&
-        !["off", "cluster-ip"].includes(String(setting.arguments.choice)),
-    );
+  // Without an `expose`, any of these settings opens the client port.
+  const opensDefault = (deployment.targets.k8s ?? []).some(
+    (setting) =>
+      ["clients", "service", "ingress", "gateway"].includes(setting.name) &&
+      !["off", "cluster-ip"].includes(String(setting.arguments.choice)),
+  );
   return deployment.publications
     .filter(({ component }) => component === name)
     .filter(
