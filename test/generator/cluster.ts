@@ -265,8 +265,18 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       ...general,
       ...(login.length === 0 && hasWayIn ? [entry("authorization", "off")] : login),
       ...choice.allow(company),
-      ...targets,
+      ...(backups.length > 0 ? withScheduler(targets) : targets),
     ];
     return { name, mode: head.mode, entries };
   });
+}
+
+/** Returns the `target` statements with what a scheduled backup needs on Compose. */
+function withScheduler(targets: readonly Entry[]): readonly Entry[] {
+  const compose = targets.find(({ items }) => items[0]?.values[0] === "compose");
+  const settings = [...(compose?.items[0]?.block ?? []), entry("scheduler", "crontab")];
+  return [
+    withBlock("target", ["compose"], settings),
+    ...targets.filter((other) => other !== compose),
+  ];
 }

@@ -100,7 +100,6 @@ export const backup: Choice<Head> = fc
       hasLogin ? credentials : entry("credentials", "identity"),
     ];
     return [
-      withBlock("target", ["compose"], [entry("scheduler", "crontab")]),
       withBlock(
         "backup",
         [quoted(schedule)],

@@ -29,11 +29,7 @@ withNode(() => {
   });
 
   test("this release keeps the rows, and only restarts etcd, as the changelog says", async () => {
-    // With the new default, authentication would no longer admit other namespaces.
-    const refusal = await cluster.refusalOf("milvusc apply --yes --cluster prod");
-    expect(refusal).toContain("changed-meaning");
-
-    const restarted = await cluster.restartedBy(() => cluster.apply("--cluster prod --fix"));
+    const restarted = await cluster.restartedBy(() => cluster.apply("--cluster prod"));
     expect(restarted).toEqual(["etcd-0", "etcd-1", "etcd-2"]);
     await cluster.expectRows();
   });

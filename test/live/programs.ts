@@ -109,11 +109,7 @@ export function prodPrograms(version) {
   );
   return {
     older: forRelease(prod, previousPatch(recent(version))),
-    // `--fix` has added this by the time of the upgrade.
-    newer: replaced(prod, [
-      "namespace live-prod",
-      "namespace live-prod; clients all not-inherited",
-    ]),
+    newer: prod,
     // No test starts this. It names the etcd image that the last release installs.
     withOlderEtcd: replaced(prod, ["etcd(3) {", "etcd(3) { version 3.5.25;"]),
   };

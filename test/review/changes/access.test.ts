@@ -31,6 +31,8 @@ async function accessLines(text: string, target?: string): Promise<string[]> {
     .map(({ rank, message }) => `${rank} ${message}`);
 }
 
+const openLogin = "authorization on { root secret r }; expose client 19530";
+
 describe.each(["k8s", "helm", "operator"])("%s", (target) => {
   test.each([
     "clients namespace web, «batch|jobs»",
@@ -43,10 +45,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
     "«service load-balancer»",
   ])("%s", async (settings) => {
     expect(
-      await accessLines(
-        S(`authorization on { root secret r }; target k8s { clients all; ${settings} }`),
-        target,
-      ),
+      await accessLines(S(`${openLogin}; target k8s { ${settings} }`), target),
     ).toMatchSnapshot();
   });
 
@@ -59,12 +58,9 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
 
   test("a load balancer that goes is an outage, and new policies are none", async () => {
     const ranks = async (settings: string) =>
-      (
-        await accessLines(
-          S(`authorization on { root secret r }; target k8s { ${settings} }`),
-          target,
-        )
-      ).map((line) => line.split(" ")[0]);
+      (await accessLines(S(`${openLogin}; target k8s { ${settings} }`), target)).map(
+        (line) => line.split(" ")[0],
+      );
     expect(await ranks("«service load-balancer|»")).toEqual(["outage", "outage"]);
     expect(await ranks("«network-policies off|»")).toEqual(["restart", "restart"]);
   });
