@@ -55,7 +55,7 @@ extraConfigFiles: { user.yaml: "common: { storageType: local }" }
   const { errors } = await milvusc(["check", "."], { files: { "milvus/values.yaml": values } });
   expect(errors).toMatch(/deploys minio/);
   expect(errors).toMatch(/deploys pulsarv3/);
-  expect(errors).toMatch(/"image.tag".* Milvus 2\.6\.\d+/);
+  expect(errors).toMatch(/"image.tag".* Milvus 3\.0\.\d+/);
 });
 
 test.each([

@@ -27,7 +27,7 @@ test.each([
   [
     cluster('config file "m" { proxy.maxNameLength 77; proxy.maxFieldNun 1 }'),
     77,
-    "warning invalid-config",
+    "error invalid-config",
   ],
   [cluster('config file "m" { proxy.maxNameLength long }'), 50, "error invalid-config"],
   [

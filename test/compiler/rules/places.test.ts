@@ -143,7 +143,7 @@ test("the texts in the documentation have one warning each", () => {
   const expected = [
     "unpinned-version",
     "unpinned-version",
-    "known-vulnerability,missing-cpu-request,missing-memory-limit,missing-memory-limit,single-replica,short-stop-timeout,ineffective-redundancy,expiring-queue,known-data-loss",
+    "known-vulnerability,known-vulnerability,missing-cpu-request,missing-memory-limit,missing-memory-limit,single-replica,short-stop-timeout,ineffective-redundancy,expiring-queue,known-data-loss,disabled-data-check",
   ];
   const codes = texts.map((text) =>
     compileSources([{ name: "main.mvs", text }])

@@ -124,8 +124,8 @@ describe("a goal", () => {
   );
 
   test("notes copies that an older Milvus cannot force", () => {
-    expect(assumed(goal("2.6.21"))).toContain("copies");
-    expect(assumed(goal("2.6.22"))).not.toContain("copies");
+    expect(assumed(goal("2.6.19"))).toContain("copies");
+    expect(assumed(goal("2.6.20"))).not.toContain("copies");
   });
 
   test.each([

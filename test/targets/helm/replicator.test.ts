@@ -10,7 +10,9 @@ test.each([
   ["cdc; target helm { defaults chart }", undefined],
   ["proxy x2", undefined],
 ])("with `%s`, user.yaml has the keepalive %s", (statements, timeout) => {
-  const [cluster] = compileProgram(`cluster a distributed < ${statements} >`).resolved;
+  const [cluster] = compileProgram(
+    `cluster a distributed < milvus 2.6.27; ${statements} >`,
+  ).resolved;
   const [values] = emitted(cluster, helm);
   expect(/keepAliveTimeout: "?(\d+)/.exec(values.text)?.[1]).toBe(timeout);
 });

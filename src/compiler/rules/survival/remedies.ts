@@ -193,7 +193,7 @@ export function canForceCopies(deployment: Deployment): boolean {
 }
 
 export const withoutForcing =
-  "Pass `replica_number` in every client, or upgrade to Milvus 2.6.22 or later.";
+  "Pass `replica_number` in every client, or upgrade to Milvus 2.6.20 or later.";
 
 /** Returns whether the number of copies comes from `copies`, and not from its key. */
 export function hasCopiesSetting(written: (path: IrPath) => Span | undefined): boolean {

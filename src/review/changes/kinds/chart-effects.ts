@@ -47,8 +47,10 @@ export const unknownEffect = defineChange({
   source: "zilliztech/milvus-helm charts/milvus/templates",
   example: {
     target: "helm",
-    before: "{ image: { all: { tag: v3.0.6 } }, queryNode: { newFeature: false } }",
-    after: "{ image: { all: { tag: v3.0.6 } }, queryNode: { newFeature: true } }",
+    before:
+      "# milvusc:place chart=5.0.99\n{ image: { all: { tag: v3.0.8 } }, queryNode: { newFeature: false } }",
+    after:
+      "# milvusc:place chart=5.0.99\n{ image: { all: { tag: v3.0.8 } }, queryNode: { newFeature: true } }",
   },
   find({ chartEdits }) {
     const unknown = chartEdits.filter(({ targets }) => targets === undefined);

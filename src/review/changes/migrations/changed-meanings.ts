@@ -20,7 +20,7 @@ import {
 } from "./pin.ts";
 import { lastChangeOfMeaning } from "./releases.ts";
 import { requiredStatementPins } from "./required-statements.ts";
-import { authorityPins, storePins } from "./stores.ts";
+import { authorityPins, chartPins, storePins } from "./stores.ts";
 
 interface ChangedMeaning {
   /** The release of milvusc that brought the new default. Clusters from earlier releases may need the pins. */
@@ -36,6 +36,7 @@ const changedMeanings: readonly ChangedMeaning[] = [
   { since: "0.19.0", find: accessPins },
   { since: "0.20.0", find: loginPins },
   { since: "0.20.0", find: authorityPins },
+  { since: "0.20.0", find: chartPins },
   { since: "0.20.0", find: derivedDiskPins },
   { since: "0.20.0", find: requiredStatementPins },
 ];

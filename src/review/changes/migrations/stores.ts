@@ -1,9 +1,11 @@
 /** Pins for the store defaults that changed in releases 0.19 and 0.20. */
+import { chartFor } from "../../../compiler/catalog/charts/index.ts";
 import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
 import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { authorityPath } from "../../../compiler/catalog/variables.ts";
 import { dependencyOf, externalOf } from "../../../compiler/model/queries.ts";
+import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, storeOf } from "../../../compiler/read/view.ts";
 import { listUnchosenSettings } from "../../../compiler/rules/survival/missing-store-choice.ts";
@@ -69,6 +71,22 @@ function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
       alternative:
         `To update etcd instead, push ${etcd.image} to your registry, ` +
         `and set \`version ${release}\` in the \`storage etcd\` block.`,
+    },
+  ];
+}
+
+/** Keeps the chart of a Milvus patch that the earlier release didn't know yet, and so gave an older chart. */
+export function chartPins({ old, deployment, target }: MigratedCluster): readonly Pin[] {
+  const [chart, usual] = [old.chart?.text, chartFor(deployment.milvusVersion)];
+  const isSameMilvus = old.milvus.text === deployment.milvusVersion;
+  if (chart === undefined || old.isChartAssumed || chart === usual || !isSameMilvus) return [];
+  if (writtenChartOf(deployment) !== undefined) return [];
+
+  return [
+    {
+      path: [[`target ${target.name}`], ["chart", chart]],
+      why: `the Helm chart would change from ${chart} to ${usual}, which can restart etcd and MinIO`,
+      alternative: `To update the chart instead, add \`chart ${usual}\` to \`target ${target.name}\`.`,
     },
   ];
 }
