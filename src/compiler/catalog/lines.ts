@@ -52,6 +52,7 @@ export type Feature =
   | "safeChannelSharing"
   | "secondRestApi"
   | "settingsFile"
+  | "shortKeepAlive"
   | "storedQueue"
   | "streamingGroups"
   | "unconfined"

@@ -5,7 +5,7 @@
 
 import type { Variable } from "../../model/schema.ts";
 import type { ClusterContext } from "../catalog.ts";
-import { environmentName, findKey, normalizeKey } from "../configuration.ts";
+import { environmentName, normalizeKey } from "../configuration.ts";
 import { isTrue, keyValues } from "../keys/values.ts";
 import { cloudAt, cloudOf, isAmazonHost } from "../stores/clouds.ts";
 import { unlessConfigured } from "../variables.ts";
@@ -24,7 +24,6 @@ export const syncIntervalKey = "woodpecker.logstore.segmentSyncPolicy.maxInterva
 export const metadataSwitch = "AWS_EC2_METADATA_DISABLED";
 export const nodeRoleSwitch = "AWS_EC2_METADATA_ENABLE";
 const checksumSwitch = "AWS_REQUEST_CHECKSUM_CALCULATION";
-const keepAliveKey = "grpc.client.keepAliveTimeout";
 const checksumKey = "minio.ssl.useCRC32C";
 
 const forKey = (key: string) => ({ key, variable: environmentName(key) });
@@ -79,12 +78,11 @@ export const corrections: readonly Correction[] = [
       !asksForChecksums(context),
   },
   {
-    // Milvus waits for 20 seconds, or for 2 in 2.6.28, 3.0.7 and later.
-    ...forKey(keepAliveKey),
+    ...forKey("grpc.client.keepAliveTimeout"),
     value: "5000",
     // With this value, a role gives up on a silent peer after 15 seconds, and not after 30.
     appliesTo: ({ mode, milvusVersion }) =>
-      mode === "distributed" && !isDefaultAtMost(milvusVersion, keepAliveKey, 5000),
+      mode === "distributed" && !hasFeature(milvusVersion, "shortKeepAlive"),
   },
   {
     // Milvus finds the keys of Kafka's client by their prefix, so the variable keeps its dots.
@@ -123,10 +121,6 @@ export function correctionOf({ name, value }: Variable): Correction | undefined 
   return corrections.find(
     (correction) => correction.variable === name && correction.value === value,
   );
-}
-
-function isDefaultAtMost(milvusVersion: string, key: string, limit: number): boolean {
-  return Number(findKey(milvusVersion, key)?.key.default) <= limit;
 }
 
 /** An earlier Woodpecker keeps each upload for 72 hours. At 30 ms, those are more files than 100Gi of ext4 can hold. */

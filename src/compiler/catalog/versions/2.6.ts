@@ -128,5 +128,7 @@ export const line26: MilvusLine = {
     // The C++ client no longer uses EKS Pod Identity or ECS roles, and only uses an EC2 role if a variable tells it
     // to: milvus-io/milvus#55156; milvus-io/milvus-storage cpp/src/filesystem/s3/s3_fs.cpp @48823358.
     fewerAwsLogins: "2.6.27",
+    // `grpc.client.keepAliveTimeout` is 2 seconds instead of 20: configs/milvus.yaml.
+    shortKeepAlive: "2.6.28",
   },
 };

@@ -71,6 +71,8 @@ export const line30: MilvusLine = {
     noOldRestApi: "3.0.3",
     // milvus-io/milvus#55155.
     fewerAwsLogins: "3.0.6",
+    // configs/milvus.yaml.
+    shortKeepAlive: "3.0.7",
     // Woodpecker can run as a separate service: pkg/streaming/walimpls/impls/wp/builder.go.
     woodpeckerService: "3.0.0",
   },
