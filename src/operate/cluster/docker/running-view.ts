@@ -180,8 +180,9 @@ function variablesOf(
     const isAdded = inherited?.includes(name) ?? workload !== undefined;
     return !isAdded && !proxyVariable.test(name);
   });
+  // Compose also sets a variable whose value isn't known yet, such as a password that `apply` will generate.
   const isSet = (name: string): boolean =>
-    wanted.has(name) ? Boolean(resolvedOf(wanted.get(name)?.value)) : Boolean(fields[name]);
+    Boolean(fields[name] || resolvedOf(wanted.get(name)?.value));
   const lacking = [...new Set([...wanted.keys(), ...Object.keys(fields)])].filter(
     (name) => !Object.hasOwn(variables, name) && isSet(name),
   );
