@@ -33,11 +33,25 @@ async function planned(statements, own, settings = "", target = "helm") {
 
 test("the data node gets the larger count and sizes", async () => {
   const { added, notes } = await planned(
-    "datanode x2 { cpu ..16; memory ..4Gi; variables { A a } }\n  indexnode x4 { cpu ..8; memory ..16Gi; variables { B b } }",
+    "datanode x2 { cpu ..16; memory ..4Gi; variables { GOGC 2000 } }\n  indexnode x4 { cpu ..8; memory ..16Gi; variables { B b } }",
     "",
   );
-  expect(added).toContain("datanode x4 { cpu ..16; memory ..16Gi; variables { A a } }");
+  expect(added).toContain("datanode x4 { cpu ..16; memory ..16Gi; variables { GOGC 2000 } }");
   expect(linesWith(/^(?=.*datanode)(?=.*indexnode)/, notes)).toMatchSnapshot();
+});
+
+test("an unknown variable in an edited line is hidden, and a note says to keep its value", async () => {
+  const notesWith = async (name) => {
+    const { added, notes } = await planned(
+      `datanode x2 { variables { ${name} abc } }\n  indexnode x4`,
+      "",
+    );
+    return { added, count: notes.split("\n").length };
+  };
+  const [unknown, known] = [await notesWith("LICENSE"), await notesWith("TZ")];
+
+  expect(unknown.added).toContain("datanode x4 { variables { LICENSE *** } }");
+  expect(unknown.count).toBe(known.count + 1);
 });
 
 const toleration = (key) => `{key: ${key}, operator: Exists, tolerationSeconds: 5}`;

@@ -18,6 +18,16 @@ export function masked(source: SourceFile): SourceFile {
   return maskedOnce(secretsOf(source));
 }
 
+/** Returns a warning for someone who copies the added lines of a diff, if `masked` has put stars into one of them. */
+export function warnOfStars(difference: string, edited: SourceFile): readonly string[] {
+  const added = difference.match(/(?<=^\+).*\*.*/gm) ?? [];
+  return added.every((line) => edited.text.includes(line.trim()))
+    ? []
+    : [
+        `The asterisks stand for values that may be secret. Keep your own values there when you edit ${edited.name}.`,
+      ];
+}
+
 export function inMasked(span: Span): Span {
   return { ...span, source: masked(span.source) };
 }

@@ -1,6 +1,6 @@
 /** Gives the edited program another version of Milvus, to learn what an upgrade needs in between. */
 
-import { masked } from "../../../base/diagnostics/secrets/hide.ts";
+import { masked, warnOfStars } from "../../../base/diagnostics/secrets/hide.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { unifiedDifference } from "../../../base/text/unified-diff.ts";
 import type { RoleName } from "../../../compiler/catalog/lines.ts";
@@ -154,6 +154,10 @@ async function describeNextEdit(
       .trimEnd()
       .split("\n");
     const changed = lines.slice(2).filter((line) => /^[-+]/.test(line));
-    return [`Edit ${name}:`, ...changed.map((line) => `  ${line}`)];
+    return [
+      `Edit ${name}:`,
+      ...changed.map((line) => `  ${line}`),
+      ...warnOfStars(changed.join("\n"), edited),
+    ];
   });
 }

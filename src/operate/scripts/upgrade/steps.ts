@@ -3,7 +3,7 @@
  * and delete the copy. Each step is one call of the script that job.ts writes.
  */
 
-import { masked } from "../../../base/diagnostics/secrets/hide.ts";
+import { masked, warnOfStars } from "../../../base/diagnostics/secrets/hide.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -148,14 +148,16 @@ export function editsOf(
   after: ClusterVersion,
   { difference }: PlanOptions,
 ): Required<Pick<Step, "edits" | "notes">> {
-  const edits = changedFiles(before.sources, after.sources).map(([old, now]) => ({
-    file: old.name,
-    difference: difference(masked(old).text, masked(now).text, old.name),
+  const changes = changedFiles(before.sources, after.sources).map(([old, now]) => ({
+    now,
+    edit: { file: old.name, difference: difference(masked(old).text, masked(now).text, old.name) },
   }));
+  const edits = changes.map(({ edit }) => edit);
+  const warnings = changes.flatMap(({ edit, now }) => warnOfStars(edit.difference, now));
   const notes = edits
     .filter(({ file }) => file !== before.sources[0]?.name)
     .map(({ file }) => `This also affects other cluster files that import ${file}.`);
-  return { edits, notes };
+  return { edits, notes: [...warnings, ...notes] };
 }
 
 function changedFiles(
