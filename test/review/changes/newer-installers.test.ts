@@ -74,6 +74,19 @@ test("a chart that only rewrites its templates restarts nothing", async () => {
   expect(changes.filter(({ rank }) => rank !== "nothing")).toEqual([]);
 });
 
+test("a build that only changes the chart reads its own `on` as text, and restarts no MinIO", async () => {
+  const cluster = (chart) =>
+    `cluster a standalone < milvus 3.0.8; target helm { chart ${chart} } >`;
+  const build = ["build", "a.mvs", "--target", "helm", "--out", "out"];
+  const { files } = await milvusc(build, { files: { "a.mvs": cluster("5.0.33") } });
+
+  const { exit, errors } = await milvusc(build, {
+    files: { ...files, "a.mvs": cluster("5.0.36") },
+  });
+  expect(exit, errors).toBe(0);
+  expect(errors).not.toContain("[interrupted-service]");
+});
+
 test("a value that only the newer chart reads restarts its pods", async () => {
   const labels = "mixCoordinator: { labels: { tier: one } }";
   const changes = await changesBetween(values("5.0.35", labels), values("5.0.36", labels));

@@ -68,7 +68,8 @@ export function isRemoved({ values }: Release, path: Path): boolean {
 /** Returns the written value, or else a default that the catalog has. Helm reads a bare `yes` or `on` as true. */
 export function effectiveValue(release: Release, path: Path): unknown {
   const node = release.values.take(...path);
-  if (node) return isQuoted(node) ? node.value : (flagAt(node) ?? node.value);
+  // Output that is only in memory has no positions, and will have quotes around every such word.
+  if (node) return isQuoted(node) || node.at.end === 0 ? node.value : (flagAt(node) ?? node.value);
   return isRemoved(release, path) ? undefined : release.values.defaults(...path);
 }
 
