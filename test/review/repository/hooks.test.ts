@@ -143,17 +143,20 @@ test("an old error stops no commit, and is only counted in those that touch its 
 });
 
 test.each([
-  ["a note", "README.md"],
-  ["another application", "web/deployment.yaml"],
-  ["a tool's settings", "tsconfig.json"],
-])("a commit of %s passes all hooks in silence, whatever is wrong elsewhere", async (_, name) => {
-  commit({ "db/compose.yaml": broken, "search/milvus.yaml": resource, [name]: application });
-  stage({ [name]: application.replace("1.4", "1.5") });
+  ["a note", "README.md", "Milvus 1.4\n"],
+  ["another application", "web/deployment.yaml", application],
+  ["a tool's settings", "package.json", '{ "version": "1.4" }'],
+])(
+  "a commit of %s passes all hooks in silence, whatever is wrong elsewhere",
+  async (_, name, text) => {
+    commit({ "db/compose.yaml": broken, "search/milvus.yaml": resource, [name]: text });
+    stage({ [name]: text.replace("1.4", "1.5") });
 
-  expect(await runHook("check-yaml", "--strict")).toBe("0 ");
-  expect(await runHook("check", "--strict", ".")).toBe("0 ");
-  expect(await runHook("diff")).toBe("0 ");
-});
+    expect(await runHook("check-yaml", "--strict")).toBe("0 ");
+    expect(await runHook("check", "--strict", ".")).toBe("0 ");
+    expect(await runHook("diff")).toBe("0 ");
+  },
+);
 
 test("the diff hook says that it hasn't followed an edit beside a release in the same file", async () => {
   commit({ "search/milvus.yaml": `${release()}---\n${application}` });
@@ -539,7 +542,7 @@ describe("a commit of notes and source code", () => {
   const [good, bad] = ["TZ=UTC\n", "ETCD_ROOTPATH=other\nCOMMON_STORAGETYPE=locl\n"];
 
   test("takes the shortcut beside a broken link, unless it deletes a file", async () => {
-    symlinkSync("gone.txt", join(repository.top, "link.env"));
+    symlinkSync("gone.txt", join(repository.top, "link"));
     commit({ "compose.yaml": compose, "notes.txt": good });
     stage({ "README.md": "# Shop\n" });
     expect(await runDiff()).toMatch(shortcut);
