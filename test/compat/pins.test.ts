@@ -154,6 +154,13 @@ describe.each([
     expect(errorsIn(await milvuscOn(host, rebuild))).toEqual([code]);
   });
 
+  test("get the pin in a build of the later one alone", async () => {
+    const host = await builtBy19(parent + child("b"), parent + child("b", `allow ${code} "old"`));
+    const alone = [...rebuild, "--cluster", "b"];
+    expect(errorsIn(await milvuscOn(host, alone))).toEqual(["changed-meaning"]);
+    expect((await milvuscOn(host, [...alone, "--fix"])).exit).toBe(0);
+  });
+
   test("get no pin if one of them is new", async () => {
     const host = await builtBy19(parent + child("b"), parent);
     expect(errorsIn(await milvuscOn(host, [...rebuild, "--fix"]))).toEqual([code]);

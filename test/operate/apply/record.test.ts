@@ -279,7 +279,8 @@ test.each(["runs", "is stopped"])(
   "a child that inherits the project does not take over its parent, which %s",
   async (state) => {
     const parent = program("compose", "", { block: "project shop" });
-    const child = 'cluster test standalone extends shop < target compose { out "test" } >';
+    const child =
+      'cluster test standalone extends shop < target compose { out "test" }; allow duplicate-project "apart" >';
     const world = await installed(parent);
     if (state === "is stopped") stop(world);
 

@@ -11,13 +11,7 @@ import { asSentence } from "../sentences.ts";
 import { derivedDiskPins } from "./derived-disks.ts";
 import { firstReleasePins } from "./first-release.ts";
 import { accessPins, loginPins } from "./open-access.ts";
-import {
-  type EarlierCluster,
-  isDefault,
-  type MigratedCluster,
-  type Pin,
-  type PinnedCluster,
-} from "./pin.ts";
+import { type EarlierCluster, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 import { lastChangeOfMeaning } from "./releases.ts";
 import { requiredStatementPins } from "./required-statements.ts";
 import { authorityPins, chartPins, storePins } from "./stores.ts";
@@ -45,10 +39,9 @@ const changedMeanings: readonly ChangedMeaning[] = [
 export function pinsFor(
   earlier: EarlierCluster,
   pinned: Resolved,
-  all: readonly PinnedCluster[] = [{ ...earlier, pinned }],
+  workspace: readonly Resolved[] = [pinned],
 ): readonly Pin[] {
-  const together = all.filter(({ target }) => target.name === earlier.target.name);
-  const cluster = { ...earlier, pinned, deployment: pinned.deployment, together };
+  const cluster = { ...earlier, pinned, deployment: pinned.deployment, workspace };
 
   // Most other defaults depend on the version, so they wait for the next round.
   const ofVersion = versionPins(cluster);

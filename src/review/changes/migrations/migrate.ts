@@ -62,15 +62,11 @@ export function migrate(
     `${identify(written)} ${path.map(([words]) => words)}`;
   for (let round = 0; round < roundLimit && migrated.length > 0; round += 1) {
     const now = resolve(sources);
-    // The order of the cluster files decides in which of two clusters a conflict is reported.
-    const all = now.flatMap((pinned) =>
-      migrated
-        .filter(({ written }) => identify(written) === identify(pinned))
-        .map((earlier) => ({ ...earlier, pinned })),
-    );
-    const found = all.flatMap((cluster) =>
-      pinsFor(cluster, cluster.pinned, all).map((pin) => ({ ...pin, written: cluster.written })),
-    );
+    const found = migrated.flatMap((earlier) => {
+      const { written } = earlier;
+      const pinned = now.find((cluster) => identify(cluster) === identify(written));
+      return (pinned ? pinsFor(earlier, pinned, now) : []).map((pin) => ({ ...pin, written }));
+    });
     // If two targets want different values, the first one wins, and `diff` reports the change for the other.
     const fresh = uniqueBy(found, keyOf).filter((pin) => !pins.map(keyOf).includes(keyOf(pin)));
     if (fresh.length === 0) break;

@@ -41,20 +41,22 @@ export interface MigratedCluster extends EarlierCluster {
   readonly pinned: Resolved;
   /** Short for `pinned.deployment`. */
   readonly deployment: Deployment;
-  /** The existing clusters that are built with this one for the same target. This one is among them. */
-  readonly together: readonly PinnedCluster[];
+  /** All clusters of the same cluster files, in their order and with their pins. `pinned` is among them. */
+  readonly workspace: readonly Resolved[];
 }
-
-export type PinnedCluster = EarlierCluster & Pick<MigratedCluster, "pinned">;
 
 /** Returns the components in which a rule finds an error. A finding about the whole cluster has none. */
 export function errorsOf(
   rule: Rule,
-  { pinned, target }: MigratedCluster,
-  compared: readonly Resolved[] = [pinned],
+  { pinned, target, workspace }: MigratedCluster,
 ): readonly (string | undefined)[] {
+  const targetsOf = (deployment: Deployment): readonly string[] =>
+    deployment === pinned.deployment ? [target.name] : Object.keys(deployment.targets);
   return rule
-    .run(compared, { targetsOf: () => [target.name], tableOf: (cluster) => target.reach(cluster) })
+    .run(rule.compares ? workspace : [pinned], {
+      targetsOf,
+      tableOf: (cluster) => target.reach(cluster),
+    })
     .filter(({ diagnostic, about }) => diagnostic.severity === "error" && about === pinned)
     .map(({ diagnostic }) => diagnostic.component);
 }

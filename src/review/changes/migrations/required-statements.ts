@@ -1,6 +1,5 @@
 /** Pins for the setups that release 0.20 refuses unless the cluster file states them. They change no container. */
 import { isKubernetes } from "../../../compiler/model/queries.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
 import { conflictingObjects } from "../../../compiler/rules/storage/conflicting-objects.ts";
 import { duplicateProject } from "../../../compiler/rules/storage/duplicate-project.ts";
 import { missingBackupKeys } from "../../../compiler/rules/storage/missing-backup-keys.ts";
@@ -16,13 +15,11 @@ export function requiredStatementPins(cluster: MigratedCluster): readonly Pin[] 
 
 /** `host` would be the better statement, but only the user knows whether the clusters really run apart. */
 function sharedNamePins(cluster: MigratedCluster): readonly Pin[] {
-  const [rule, place, names] = isKubernetes(cluster.target.name)
-    ? ([conflictingObjects, "namespace", "Kubernetes objects"] as const)
-    : ([duplicateProject, "project", "Compose project"] as const);
-  const sharing = cluster.together
-    .filter(({ old }) => isSameResolved(old.place[place], cluster.old.place[place]))
-    .map(({ pinned }) => pinned);
-  if (errorsOf(rule, cluster, sharing).length === 0) return [];
+  const [rule, names] = isKubernetes(cluster.target.name)
+    ? [conflictingObjects, "Kubernetes objects"]
+    : [duplicateProject, "Compose project"];
+  // A conflict is reported in the later of two clusters, so a new child gets the error and no pin.
+  if (errorsOf(rule, cluster).length === 0) return [];
 
   return [
     {
