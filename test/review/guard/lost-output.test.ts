@@ -275,13 +275,17 @@ describe("the build says what it compared with", () => {
     }).toMatchSnapshot();
   });
 
-  test("Git is not started while the earlier files are there", async () => {
+  test("Git is not started while the earlier files are there, except for the advice to undo an upgrade", async () => {
     const host = createMemoryHost({
       files: { "cluster.mvs": shop("storage rocksmq").replace("2.6", "2.5") },
     });
     await milvuscOn(host, ["build"]);
     const calls = [];
     host.runGit = (words) => void calls.push(words);
+    host.writeFile("cluster.mvs", shop("storage rocksmq"));
+    expect((await milvuscOn(host, ["build"])).exit).toBe(0);
+    expect(calls.splice(0)).toHaveLength(1);
+
     for (const body of ["", "", "attu", grown]) {
       host.writeFile("cluster.mvs", shop(`storage rocksmq; ${body}`));
       expect((await milvuscOn(host, ["build"])).exit).toBe(body === grown ? 1 : 0);
