@@ -22,7 +22,7 @@ import { addedMembers } from "./kinds/members.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
 import { outages } from "./kinds/outage.ts";
 import { placeChanges } from "./kinds/places.ts";
-import { droppedProtection, unprotectedPort } from "./kinds/protections.ts";
+import { droppedProtection, unlockedManagement } from "./kinds/protections.ts";
 import { refusals } from "./kinds/refused.ts";
 import { releaseChanges } from "./kinds/releases.ts";
 import { restarts } from "./kinds/restart.ts";
@@ -54,7 +54,7 @@ export const changeKinds: readonly ChangeKind[] = [
   ...manualSteps,
   ambiguousStore,
   ...accessChanges,
-  unprotectedPort,
+  unlockedManagement,
   ...restarts,
   ...costs,
   unknownEffect,

@@ -2,12 +2,15 @@
 import { type Effect, fingerprint, isMet } from "../../../compiler/catalog/charts/effects.ts";
 import {
   type Chart,
+  chartFor,
   chartNamed,
   isKnownChart,
   isUnlisted,
   listKnownCharts,
 } from "../../../compiler/catalog/charts/index.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
+import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
 import { type Defaults, isQuoted, Section } from "../../../compiler/read/kubernetes/section.ts";
 import { flagAt, get, mapNode } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -23,6 +26,11 @@ export interface Release {
   readonly isOfOperator: boolean;
   /** The keys that no chart reads which the files may mean. */
   readonly ignored: readonly Path[];
+}
+
+/** Returns the version of the chart that a cluster gets if its file names none. */
+export function findDefaultChart(deployment: Deployment): string | undefined {
+  return writtenChartOf(deployment) === undefined ? chartFor(deployment.milvusVersion) : undefined;
 }
 
 /** Returns undefined if no chart makes the workloads. */

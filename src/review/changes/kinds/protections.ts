@@ -141,8 +141,8 @@ export const droppedProtection = defineChange({
   },
 });
 
-export const unprotectedPort = defineChange({
-  code: "unprotected-port",
+export const unlockedManagement = defineChange({
+  code: "unlocked-management",
   rank: "restart",
   summary: "port 9091 starts to accept management requests without a password",
   why: "Anyone who can connect to that port will be able to stop components and change settings.",

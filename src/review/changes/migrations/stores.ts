@@ -1,16 +1,15 @@
 /** Pins for the store defaults that changed in releases 0.19 and 0.20. */
-import { chartFor } from "../../../compiler/catalog/charts/index.ts";
 import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
 import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { authorityPath } from "../../../compiler/catalog/variables.ts";
 import { dependencyOf, externalOf } from "../../../compiler/model/queries.ts";
-import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, storeOf } from "../../../compiler/read/view.ts";
 import { listUnchosenSettings } from "../../../compiler/rules/survival/missing-store-choice.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
+import { findDefaultChart } from "../chart/release.ts";
 import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 
 export function storePins(cluster: MigratedCluster): readonly Pin[] {
@@ -77,10 +76,10 @@ function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
 
 /** Keeps the chart of a Milvus patch that the earlier release didn't know yet, and so gave an older chart. */
 export function chartPins({ old, deployment, target }: MigratedCluster): readonly Pin[] {
-  const [chart, usual] = [old.chart?.text, chartFor(deployment.milvusVersion)];
+  const [chart, usual] = [old.chart?.text, findDefaultChart(deployment)];
   const isSameMilvus = old.milvus.text === deployment.milvusVersion;
   if (chart === undefined || old.isChartAssumed || chart === usual || !isSameMilvus) return [];
-  if (writtenChartOf(deployment) !== undefined) return [];
+  if (usual === undefined) return [];
 
   return [
     {
