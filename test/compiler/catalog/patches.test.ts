@@ -33,7 +33,9 @@ test.each([
 ])("Milvus %s with `%s` may use the role of its machine on %j", async (version, body, expected) => {
   for (const target of ["compose", "k8s", "helm", "operator"]) {
     const output = await outputOf(program(version, body), target);
-    expect(output.includes(nodeRole), target).toBe(expected.includes(target));
+    // For the operator, a variable without a value removes an earlier one.
+    const isSet = new RegExp(`${nodeRole}\\W+(?:value\\W+)?true`).test(output);
+    expect(isSet, target).toBe(expected.includes(target));
   }
 });
 
