@@ -22,7 +22,8 @@ const claim = (name, labels, annotations) =>
 
 function workload(name, metadata, image, claimName = undefined) {
   const volumes = claimName && [{ name: "disk", persistentVolumeClaim: { claimName } }];
-  const spec = { template: { spec: { containers: [{ name: "main", image }], volumes } } };
+  const pod = { containers: [{ name: "main", image }], volumes };
+  const spec = { template: { metadata: { labels: metadata.labels }, spec: pod } };
   return { ...object("Deployment", name, metadata), apiVersion: "apps/v1", spec };
 }
 
@@ -70,7 +71,7 @@ const surroundings = {
       operator("1.3.8"),
       workload(
         "shop-milvus-standalone",
-        { ownerReferences },
+        { ownerReferences, labels: instance("shop") },
         "milvusdb/milvus:v2.6.27",
         "shop-data",
       ),
@@ -281,7 +282,11 @@ test.each(["uninstalling", "uninstalled"])(
   async (status) => {
     const world = installed.helm.copy();
     world.helm.history.at(-1).status = status;
-    for (const title of ["Secret shop-minio", "Deployment shop-milvus-standalone"])
+    for (const title of [
+      "Secret shop-minio",
+      "Deployment shop-milvus-standalone",
+      "Pod shop-milvus-standalone-0",
+    ])
       world.kubernetes.remove(title);
 
     const { output } = await world.destroy(["--dry-run"]);
