@@ -157,7 +157,7 @@ async function emit(target, version) {
     `storage minio { credentials { access-key "milvus"; secret-key "${marker(1)}" } }
     ${target === "compose" ? `authorization on { root env V "${marker(2)}" }` : ""}
     ${target === "compose" ? `monitor { alert "https://alerts.example.com/hook/${marker(3)}" }` : ""}
-    config { credential.apikey1.apikey "${marker(4)}"; common.security.defaultRootPasword "${marker(5)}" }
+    config { credential.apikey1.apikey "${marker(4)}"; kafka.producer.ssl.key.pasword "${marker(5)}" }
     standalone { variables { ${secretKeys
       .flatMap((key) => [variableOf(key), misspelt(key.replace(/[._]/g, "").toUpperCase())])
       .map((name, index) => `MY_${name} "${marker(10 + index)}"`)
