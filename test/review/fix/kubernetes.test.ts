@@ -52,7 +52,7 @@ describe("check", () => {
       /`repository` and `tag`.*assumes.*--chart/,
     );
     expect((await findingsIn(resource("mode: cluster")))[0].help).toMatch(
-      /silo.*assumes.*1\.3\.11/,
+      /silo.*assumes.*1\.3\.10/,
     );
     expect((await findingsIn(onChart("5.0.19")))[0].help).not.toContain("assumes");
   });

@@ -164,14 +164,14 @@ describe("a release of Flux or Argo CD", () => {
   });
 
   test("says that the effect of a chart without a record is unknown", async () => {
-    edit(flux, "5.0.19", "5.0.25");
-    expect(await diff()).toMatch(/^0 .*5\.0\.19[^\n]*5\.0\.25.*\nresult: outage/s);
+    edit(flux, "5.0.19", "5.0.98");
+    expect(await diff()).toMatch(/^0 .*5\.0\.19[^\n]*5\.0\.98.*\nresult: outage/s);
     edit(flux, "    image: { all: { tag: v2.6.27 } }\n", "");
     commit();
-    edit(flux, "5.0.25", "5.0.26");
+    edit(flux, "5.0.98", "5.0.99");
     const said = await diff();
     expect(said).toMatch(/^1 /);
-    expect(entriesWith(/5\.0\.25.*5\.0\.26/, said)).toMatchSnapshot();
+    expect(entriesWith(/5\.0\.98.*5\.0\.99/, said)).toMatchSnapshot();
   });
 
   test("is compared with its overlay", async () => {
