@@ -82,13 +82,7 @@ test.each([
   expect(warnings[0]).toContain(`adds ${podsOf(sources[0].text) - podsOf(text)} pod`);
   expect(deployed(sources[0].text).dependencies).toEqual(deployed(text).dependencies);
 
-  // The new Kafka needs a larger disk for a large workload.
-  let program = followed(sources[0].text, errors[0]);
-  if (body.includes("workload")) {
-    const left = compileText(program).diagnostics;
-    expect(left.map(({ code }) => code)).toEqual(["workload-exceeds-disk"]);
-    program = applyEdits(program, left[0].fixes[0].edits);
-  }
+  const program = followed(sources[0].text, errors[0]);
   expect(described(compileText(program))).toBe("");
 });
 
