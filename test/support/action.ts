@@ -25,6 +25,7 @@ export function runAction(cwd: string, context: Record<string, string>) {
       env: {
         ...process.env,
         ...Object.fromEntries(variables),
+        GITHUB_PATH: join(cwd, ".git/path"),
         GITHUB_STEP_SUMMARY: join(cwd, ".git/summary.md"),
       },
     });
