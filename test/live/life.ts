@@ -29,13 +29,6 @@ const killedAt = {
   kubernetes: { upgrade: "Step 3 of", rollback: "Deleting PVC", move: "Deleting PVC" },
 };
 
-/** What the changelog says that an update from the last release restarts, in the order of the instances' names. */
-const restartedByUpdate = {
-  compose: ["minio", "standalone"],
-  k8s: ["minio"],
-  helm: ["standalone", "minio"],
-};
-
 /** Serves the chart on this computer, under the name of the public repository. */
 async function serveChart(cluster) {
   const folder = join(cluster.home, "charts");
@@ -134,11 +127,8 @@ export function testLife(target) {
     expect(application).toHaveLength(1);
   });
 
-  test("this release keeps the rows, and only restarts what the changelog names", async () => {
-    const restarted = await cluster.restartedBy(() => cluster.apply());
-    expect(restarted).toEqual(
-      restartedByUpdate[target].map((name) => expect.stringContaining(name)),
-    );
+  test("this release keeps the rows, and restarts nothing", async () => {
+    expect(await cluster.restartedBy(() => cluster.apply())).toEqual([]);
     await expectRowsOn(olderVersion);
 
     expect(await cluster.apply()).toContain(": nothing changes");

@@ -28,9 +28,9 @@ withNode(() => {
     await cluster.fill();
   });
 
-  test("this release keeps the rows, and only restarts etcd, as the changelog says", async () => {
+  test("this release keeps the rows, and restarts nothing", async () => {
     const restarted = await cluster.restartedBy(() => cluster.apply("--cluster prod"));
-    expect(restarted).toEqual(["etcd-0", "etcd-1", "etcd-2"]);
+    expect(restarted).toEqual([]);
     await cluster.expectRows();
   });
 

@@ -110,8 +110,6 @@ export function prodPrograms(version) {
   return {
     older: forRelease(prod, previousPatch(recent(version))),
     newer: prod,
-    // No test starts this. It names the etcd image that the last release installs.
-    withOlderEtcd: replaced(prod, ["etcd(3) {", "etcd(3) { version 3.5.25;"]),
   };
 }
 
