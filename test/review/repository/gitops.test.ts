@@ -292,6 +292,9 @@ test("after an edit of the series, build and upgrade name the way for GitOps", a
     "cluster.mvs": programWith("gitops argo-cd", "", "k8s"),
   });
   edit("cluster.mvs", "2.6.26", "3.0.6");
+  expect(await milvusc("build")).toMatch(/^1 error\[other-milvus-line\].*explain gitops-upgrades/s);
+
+  edit("cluster.mvs", "3.0.6", '3.0.6; allow other-milvus-line "upgraded"');
   expect(linesWith("Before:", await milvusc("build"))).toMatchSnapshot();
 
   const refusal = await milvusc("upgrade", "--to", "3.0.6");
