@@ -21,7 +21,7 @@ withNode(() => {
       'node "$MILVUSC_LAST_RELEASE" apply --yes --cluster prod 2>&1',
     );
     // These are the words of the last release.
-    const [, reading] = /To read the password:\n(.*)/.exec(output);
+    const [, reading] = /To see the password, run:\n(.*)/.exec(output);
 
     await expect(cluster.client("login")).rejects.toThrow(/UNAUTHENTICATED|illegal connection/);
     cluster.login = ["--password", (await cluster.shell(reading)).trim()];
