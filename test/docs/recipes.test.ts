@@ -125,7 +125,7 @@ const expectations = {
     },
   },
   "Replace `minioadmin`": { has: { "compose.yaml": ["MINIO_ROOT_PASSWORD: $"] } },
-  "Upgrade Milvus": { has: { "compose.yaml": ["milvus:v3.0.6"] } },
+  "Upgrade Milvus": { has: { "compose.yaml": ["milvus:v3.0.8"] } },
   "Upgrade without stopping Milvus": {
     program: programOf("distributed", "milvus 2.6.26", k8s),
     has: { "deployment-proxy.yaml": [`milvus:v${stableVersion}`] },

@@ -54,7 +54,7 @@ const loaded = ["ReplicaNumber 2", "ResourceGroups __default_resource_group"];
 
 test.each([
   [cluster("querynode { copies 2 }", "3.0.6"), ["ForceOverrideUserReplicaMode true", ...loaded]],
-  [cluster("querynode { copies 2 }", "2.6.21"), loaded],
+  [cluster("querynode { copies 2 }", "2.6.19"), loaded],
   [cluster("querynode { copies 2 }", "2.4.7"), loaded],
   [cluster("querynode { copies 2 }; group hot { querynode }"), loaded],
   [child("querynode { copies 2 }", "querynode { copies off }"), []],
