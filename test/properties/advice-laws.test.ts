@@ -29,6 +29,11 @@ const exceptions = [
     reason:
       "The finding is about both children of a template with an external store, and the fix moves the one for tests.",
   },
+  {
+    pattern: /^missing-gpu: \S+-gpu loses its hardening$/,
+    reason:
+      "The index needs a GPU, and a role with one keeps its capabilities, because dropping them is untested there.",
+  },
 ];
 
 const targets = ["compose", "k8s", "helm", "operator"];
