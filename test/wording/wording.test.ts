@@ -131,10 +131,12 @@ describe("diff", () => {
 
 describe.each(programs.filter(({ release }) => [firstRelease, lastRelease].includes(release)))(
   "build over $name of $release",
-  ({ files }) => {
+  ({ release, files }) => {
+    // An update from the first release restarts the object store, which holds Woodpecker's log in one of its clusters.
+    const allow = release === firstRelease ? 'allow manual-step "Milvus is stopped"' : "";
     const withConfig = (setting: string): Files => ({
       ...files,
-      "main.mvs": files["main.mvs"].replace(/>\s*$/, `\nconfig { ${setting} }\n>\n`),
+      "main.mvs": files["main.mvs"].replace(/>\s*$/, `\n${allow}\nconfig { ${setting} }\n>\n`),
     });
 
     test.each(targets)("on %s", async (target) => {

@@ -81,8 +81,9 @@ test.each([
   ["buckets: [{ name: milvus-bucket, purge: false }]", []],
   ["buckets: [{ name: scratch, purge: true }]", []],
 ])("Helm: minio.%s", async (line, data) => {
-  const old = "cluster: { enabled: false }\n";
-  const now = `${old}minio: { ${line} }\n`;
+  // These values restart MinIO. With several replicas, that would be a risk to Woodpecker's log.
+  const old = "cluster: { enabled: false }\nminio: { mode: standalone }\n";
+  const now = old.replace("standalone", `$&, ${line}`);
   expect((await compared(old, now)).data).toEqual(data);
   expect((await compared(now, `${now}log: { level: debug }`)).data).toEqual(data);
 });
