@@ -18,7 +18,10 @@ export function objectsAround({
   beside,
 }: Pick<LintContext, "view" | "beside">): readonly YamlNode[] {
   const all = view.target === "k8s" ? objectsOf(view) : [...objectsOf(view), ...beside];
-  return uniqueBy(all, ({ at }) => `${at.source.name} ${at.start}`);
+  // The objects of a file that is generated in memory all have the same position.
+  return uniqueBy(all, (object) =>
+    [object.at.source.name, object.at.start, textAt(object, "kind"), nameOf(object)].join(" "),
+  );
 }
 
 export function nameOf(object: YamlNode | undefined): string {
