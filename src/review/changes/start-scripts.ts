@@ -42,7 +42,8 @@ export function findHarmlessScripts(
     );
     // The reader only takes the data folder from a script that stands in the command.
     const isComparable = starts.every(
-      ({ line, isInFile }) => !isInFile || starts.every((other) => other.line === line),
+      ({ line, isInFile }) =>
+        !isInFile || starts.every((other) => other.isInFile && other.line === line),
     );
     return starts.length > 0 && isComparable && starts.every(({ line }) => line !== undefined);
   };

@@ -57,7 +57,12 @@ describe("etcd has a script that can't be read, and the env_file is missing", ()
   });
 
   expectCases(files, [
-    ["MinIO's script moves into the command", inline(start), "passes"],
+    [
+      "MinIO's script file gets a harmless line",
+      { "start.sh": ["mc mb", "sleep 1; mc mb"] },
+      "passes",
+    ],
+    ["its script moves into the command", inline(start), "unknown-data"],
     ["and gets another folder", inline(start.replace("/data", "/data/new")), "unknown-data"],
     ["its file gets another folder", { "start.sh": ["/data", "/data/new"] }, "unknown-data"],
     [
