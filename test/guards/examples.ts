@@ -129,7 +129,7 @@ export const examples: Readonly<Record<string, GuardExample>> = {
         "distributed",
       )(target, `${block}\ndefaults chart`),
   },
-  "missing-secret": { targets, files: edit("", 'storage minio { credentials secret "keys" }') },
+  "missing-secret": { targets, files: edit("", "storage minio { credentials secret shop-minio }") },
   "changed-job": { targets: ["helm"], yaml: yamlOf("changed-job") },
   "changed-gitops-tool": {
     targets: ["helm"],
