@@ -320,7 +320,8 @@ export const bindCodes = defineCodes({
     },
     examples: {
       wrong:
-        "cluster a standalone < milvus 2.5.27; authorization on { root secret r; management closed } >",
+        'cluster a standalone < milvus 2.5.27; allow known-vulnerability "a trial"; ' +
+        "authorization on { root secret r; management closed } >",
       right:
         "cluster a standalone < milvus 2.6.27; authorization on { root secret r; management closed } >",
     },

@@ -75,6 +75,10 @@ spec:
       chart: milvus
       targetRevision: ${chart}
       helm: { valueFiles: [$git/deploy/values.yaml] }
+    - repoURL: https://git.example.com/acme/milvus.git
+      ref: git
+      path: deploy
+      directory: { exclude: values.yaml }
 `;
 
 export const fileCodes = defineCodes({
