@@ -3,7 +3,7 @@
 import { textOfSpan } from "../../src/base/text/source.ts";
 import { bodyEntries } from "../../src/compiler/bind/bind.ts";
 import { addToBlock } from "../../src/compiler/syntax/edit.ts";
-import { clusterAt } from "../../src/compiler/syntax/find.ts";
+import { clusterAt, locate } from "../../src/compiler/syntax/find.ts";
 import { documentOf } from "../../src/compiler/syntax/parse.ts";
 
 const placeholders = {
@@ -65,6 +65,9 @@ export function paste(statement, { primary, help }) {
   const isAround = ({ span }) => span.start <= primary.start && primary.end <= span.end;
   const owners = cluster.entries.filter(takesIt);
   const owner = owners.find(isNamed) ?? owners.find(isAround) ?? owners[0];
+  // The finding is at a nested block that the help names, such as `to` in `backup`.
+  const isInNamedBlock = help.includes(`the \`${locate(primary)?.entry.name.text}\` block`);
+  if (owner === undefined && isInNamedBlock) return addToBlock(primary, statement)[0];
   if (owner === undefined) return append(`target k8s { ${statement} }`);
 
   const { values = [] } = owner.items.find(isAround) ?? owner.items[0] ?? {};

@@ -23,6 +23,8 @@ const exceptions: Readonly<Record<string, string>> = {
   "invalid-encoding bytes": "a golden is text: test/cli/program.test.ts",
   "invalid-encoding name": "a fixture has regular names: test/cli/special-files.test.ts",
   "invalid-encoding folder": "a fixture has regular names: test/cli/special-files.test.ts",
+  "invalid-encoding tool": "a golden is UTF-8: test/cli/encodings.test.ts",
+  "changed-meaning unknown": "needs a repository: test/compat/pins.test.ts",
   "file-too-large bytes":
     "the program would be too long to read: test/compiler/syntax/limits.test.ts",
   "file-too-large tokens": "the same",
@@ -45,7 +47,6 @@ const exceptions: Readonly<Record<string, string>> = {
   "unsupported-by-compose dataPath": "the same",
   "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",
   "invalid-config former": "asserted in test/compiler/bind/helps.test.ts",
-  "interrupted-service possible": "needs an earlier build: test/cli/later-builds.test.ts",
   "unreachable-milvus loginless": "asserted in test/compiler/rules/applications.test.ts",
   "unreachable-milvus password": "the same",
   "unreachable-milvus proxied": "the same",

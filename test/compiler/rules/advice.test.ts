@@ -19,7 +19,6 @@ const withoutData = {
   "unknown-host": "no store answers at the old address",
   "invalid-bucket-name": "no bucket has the old name",
   "hidden-config": "Milvus exits at once",
-  "invalid-command": "Milvus exits at once",
   "wrong-config-folder": "Milvus exits without its milvus.yaml",
   "conflicting-mount": "`build` refuses the program",
   "conflicting-variable": "`build` refuses the program",

@@ -67,3 +67,50 @@ test("their text", async () => {
   if (process.env.UPDATE === "1") writeFileSync(golden, output + errors);
   expect(output + errors).toBe(readFileSync(golden, "utf8"));
 });
+
+const unusualFiles = {
+  "unusual.mvs": `cluster unmanaged standalone <
+  milvus 2.6.28
+  authorization on { root unmanaged }
+  environment production
+  target k8s { }
+>
+cluster locks standalone <
+  milvus 2.6.15
+  allow known-vulnerability "old"
+  storage minio { image "milvusdb/minio:RELEASE.2024-05-28T17-19-04Z" }
+  target k8s { }
+>
+cluster dumps standalone <
+  milvus 3.0.8
+  backup {
+    to s3 "nas.example.com:9000" { bucket dumps; credentials secret dumps }
+    image "milvusdb/milvus-backup:v0.5.9"
+  }
+  target k8s { }
+>
+cluster unscheduled standalone < milvus 2.6.28; expose client 127.0.0.1:19531; target compose { scheduler crontab } >
+cluster node standalone <
+  milvus 2.6.28
+  external s3 "s3.us-east-1.amazonaws.com:443" { bucket vectors; region "us-east-1" }
+  standalone { variables { AWS_EC2_METADATA_ENABLE "true" } }
+  target k8s { identity aws "arn:aws:iam::123456789012:role/milvus" }
+>
+`,
+  "no-queue/values.yaml": `image: { all: { tag: v2.6.28 } }
+pulsarv3: { enabled: false }
+`,
+  "one-role/values.yaml": `image: { all: { tag: v2.6.28 } }
+pulsarv3: { enabled: false }
+proxy: { extraEnv: [{ name: PULSAR_ADDRESS, value: "pulsar://pulsar.example.com:6650" }] }
+`,
+};
+
+test("the text for unusual settings", async () => {
+  const golden = "test/compiler/rules/rendered/unusual.txt";
+  const { output, errors } = await milvusc(["check", "--verbose", ...Object.keys(unusualFiles)], {
+    files: unusualFiles,
+  });
+  if (process.env.UPDATE === "1") writeFileSync(golden, output + errors);
+  expect(output + errors).toBe(readFileSync(golden, "utf8"));
+});
