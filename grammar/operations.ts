@@ -63,7 +63,7 @@ const backupCredentials = {
   ...entry(
     "access keys: from an existing Secret, supplied at installation (`given`), or set directly. With `identity`, " +
       "the backup job uses the cloud identity of its pod or host instead",
-    "secret SECRET:object-name | given | identity |",
+    "secret SECRET:object-name | identity | given |",
     { acceptsRisk: true },
   ),
 };

@@ -51,7 +51,12 @@ export const subjects: readonly (readonly [statement: string, subject: string, t
   ["storage", "minio", cluster("storage rocksmq, minio(4) { @ }; %")],
   ["storage", "woodpecker", cluster("storage woodpecker(4) { @ }; %", "distributed", "3.0.6")],
   ["attu", "attu", cluster("attu { @ }; expose attu 127.0.0.1:3000; %")],
-  ["backup", "backup", cluster(`${backup("@")}; %`)],
+  // Without a schedule, it needs no `target compose` block, beside which Kubernetes wouldn't report `logging`.
+  [
+    "backup",
+    "backup",
+    cluster(`backup { to ${store} { bucket dumps; credentials secret d }; @ }; %`),
+  ],
   ...["prometheus", "grafana", "alertmanager"].map(
     (name) =>
       [
@@ -184,7 +189,7 @@ const others: Readonly<Record<string, string>> = {
   "backup keep": backup("«keep 3»"),
   "backup deadline": backup("«deadline 77m»"),
   "backup to bucket": backup().replace("dumps", "dumps«2»"),
-  "backup to region": backup("", "«region north»"),
+  "backup to region": backup("", "credentials secret d; «region north»"),
   "backup to tls ca": backup("", "credentials secret d; tls on { «ca secret corp» }"),
   expose: "«expose minio.console 127.0.0.1:9001»",
   "network members": cluster(
@@ -257,8 +262,6 @@ const others: Readonly<Record<string, string>> = {
   "target compose selinux": 'target compose { data all "./volumes"; «selinux shared» }',
   "target compose balancer image":
     'cluster a distributed < proxy x2; target compose { «balancer { image "haproxy:3.1.1" }» } >',
-  "target compose scheduler":
-    'backup "0 2 * * *" { to "~/b" }; target compose { «scheduler crontab» }',
   "target compose restart": "target compose { «restart always» }",
   "target k8s claim-protection": "target k8s { «claim-protection off» }",
   "target k8s pod-management": "target k8s { «pod-management ordered» }",
@@ -345,6 +348,7 @@ export const forChecksOnly = [
   "allow",
   "workload qps",
   "target k8s version",
+  "target compose scheduler",
   ...["compose", "k8s", "helm", "operator"].map((name) => `target ${name} out`),
   // It changes the commands, and no object: see test/cli/context.test.ts.
   ...["compose", "k8s", "helm", "operator"].map((name) => `target ${name} context`),
