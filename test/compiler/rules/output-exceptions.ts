@@ -37,6 +37,12 @@ export const exceptions = [
     codes: ["shared-host-port"],
     because: "a load balancer or a Service gets the port, and not each member",
   },
+  {
+    codes: ["invalid-config-value", "unknown-variable"],
+    programs: /DATA_CHECK_SECONDS/,
+    because:
+      "only generated files have the data check, so the variable is judged in their cluster file",
+  },
   { codes: ["missing-gpu"], programs: /workload/, because: "the output does not name the indexes" },
   { codes: ["unused-object-address"], because: "the output has only the first address" },
   {
