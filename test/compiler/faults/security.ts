@@ -26,7 +26,8 @@ function hasSecret(item: Item | undefined): boolean {
 /** Whether this version has `common.security.exprEnabled`. In 2.5 and 2.6, only the later patches have it. */
 function hasExpressions({ deployment }: Subject): boolean {
   const [, minor = 0, patch = 0] = deployment.milvusVersion.split(".").map(Number);
-  return minor === 5 ? patch >= 26 : minor === 6 ? patch >= 9 : minor === 0;
+  if (minor === 6) return patch >= 9 && patch <= 22;
+  return minor === 5 ? patch >= 26 : minor === 0 && patch === 0;
 }
 
 export const securityFaults: readonly Fault[] = [

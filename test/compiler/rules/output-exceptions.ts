@@ -43,6 +43,11 @@ export const exceptions = [
     because:
       "only generated files have the data check, so the variable is judged in their cluster file",
   },
+  {
+    codes: ["unsupported-identity"],
+    because:
+      "the output lets Milvus use its node's role, and YAML with that variable has made its choice",
+  },
   { codes: ["missing-gpu"], programs: /workload/, because: "the output does not name the indexes" },
   { codes: ["unused-object-address"], because: "the output has only the first address" },
   {
