@@ -40,6 +40,7 @@ const publicVariables = anyOf(String.raw`
   KAFKA_(?:CFG_)?(?:CONTROLLER_QUORUM_VOTERS|ZOOKEEPER_CONNECT|(?:NODE|BROKER)_ID)
   PULSAR_MEM PULSAR_GC BOOKIE_MEM
   (?:PULSAR_PREFIX_)?(?:advertisedAddress|clusterName|dbStorage_\w+Size\w*|zooKeeperSessionTimeoutMillis)
+  (?:PULSAR_PREFIX_)?(?:journalDirectory|(?:journal|ledger|index)Directories|data(?:Log)?Dir)
   (?:PULSAR_PREFIX_)?(?:maxMessageSize|nettyMaxFrameSizeBytes|defaultRetention(?:TimeInMinutes|SizeInMB))`);
 
 /** The fields of Kubernetes, Compose and the charts whose text is a name, an address or one of a few choices. */
