@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
+import { brotliCompressSync, constants } from "node:zlib";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
@@ -57,6 +58,7 @@ const { metafile } = await build({
   sourcesContent: false,
   plugins: [filesBeside, compiledTemplates, onlyVersion],
 });
+compress(`${folder}/program.js.map`);
 const beside = await build({
   ...program,
   entryPoints: { manual: "src/cli/generated/pages.ts", protocol },
@@ -95,6 +97,13 @@ const types = `${folder}/types`;
 execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "-p", "scripts/types.json"]);
 writeTypes(`${types}/src/index.d.ts`);
 rmSync(types, { recursive: true });
+
+/** The map is the largest file of the package, and only a crash reads it. The highest quality would slow the build. */
+function compress(file) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 6 };
+  writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file), { params }));
+  rmSync(file);
+}
 
 /** Copies a .d.ts file and its imports. The remaining .d.ts files need library types that users do not have. */
 function writeTypes(file, written = new Set()) {

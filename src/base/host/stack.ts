@@ -1,6 +1,7 @@
 /** Translates a stack of the minified bundle with its source map, which scripts/build.mjs puts beside it. */
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
+import { brotliDecompressSync } from "node:zlib";
 
 /** `at NAME (PATH:LINE:COLUMN)`. An anonymous function has neither the name nor the parentheses. */
 const framePattern =
@@ -33,7 +34,7 @@ export function sourceStack(stack: string): string {
 }
 
 function readBundle(path: string): Bundle {
-  const json = readFileSync(`${path}.map`, "utf8");
+  const json = brotliDecompressSync(readFileSync(`${path}.map.br`)).toString();
   return { lines: readFileSync(path, "utf8").split("\n"), map: new SourceMap(JSON.parse(json)) };
 }
 
