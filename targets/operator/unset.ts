@@ -3,8 +3,7 @@
  * (pkg/controllers/deployment_updater.go). So the resource overwrites those that an earlier statement may have left.
  */
 
-import { metadataSwitch, nodeRoleSwitch } from "../../src/compiler/catalog/milvus/corrections.ts";
-import { hasFeature } from "../../src/compiler/catalog/version.ts";
+import { listRoleSwitches, metadataSwitch } from "../../src/compiler/catalog/milvus/corrections.ts";
 import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
@@ -68,13 +67,8 @@ export function unsetVariables(layout: Installation): Yaml {
     ...externals(deployment).flatMap(({ kind, product }) => {
       const field = dependencyFields[product] ?? "";
       const login = secretOf(layout, kind) === undefined ? operatorLogins[field] : undefined;
-      const mayUseNodeRole =
-        product === "s3" && hasFeature(deployment.milvusVersion, "fewerAwsLogins");
-      return [
-        ...(externalSwitches[field] ?? []),
-        ...(login ?? []),
-        ...(mayUseNodeRole ? [nodeRoleSwitch] : []),
-      ];
+      const ofRole = listRoleSwitches(product, deployment.milvusVersion);
+      return [...(externalSwitches[field] ?? []), ...(login ?? []), ...ofRole];
     }),
   ].filter((name) => !used.has(name));
   const configured = roles.flatMap(({ variables }) =>

@@ -116,6 +116,11 @@ export function correctedVariables(context: ClusterContext): readonly Variable[]
     .flatMap(({ variable, value }) => unlessConfigured(context, variable, value));
 }
 
+/** Returns the variables that this Milvus gets for the machine's role if the store has no keys. */
+export function listRoleSwitches(product: string, milvusVersion: string): readonly string[] {
+  return product === "s3" && hasFeature(milvusVersion, "fewerAwsLogins") ? [nodeRoleSwitch] : [];
+}
+
 /** The correction that gives a variable this value. */
 export function correctionOf({ name, value }: Variable): Correction | undefined {
   return corrections.find(
