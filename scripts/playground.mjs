@@ -3,7 +3,7 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
-/** Loads the scripts of `backup` and `standby-of`, and the dictionary, when a program first needs them: see worker.ts. */
+/** Loads some scripts, the table of charts and the dictionary when a program first needs them: see worker.ts. */
 const lateModules = {
   name: "late-modules",
   setup({ onLoad }) {
@@ -23,6 +23,7 @@ const lateModules = {
         return { contents };
       });
     defer(/\/standby\.py\.ejs$/, "default");
+    defer(/\/charts\/texts\.ts$/, "getReleasesText", "getSectionTexts");
     defer(/\/catalog\/board\.ts$/, "boardFor");
     defer(/\/scripts\/backup\/folder\.ts$/, "folderBackupScript");
     defer(

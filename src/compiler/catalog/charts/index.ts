@@ -1,6 +1,6 @@
 /** The Milvus Helm chart: which chart version deploys a Milvus version, and which values it reads. */
-import { chartTable, valueTables } from "../generated/chart-table.ts";
 import { compareVersions, isAtLeast, lineName, lineOf } from "../version.ts";
+import { getReleasesText, getSectionTexts } from "./texts.ts";
 
 /**
  * A node in the tree of chart values. A leaf is a default value: a scalar, `[]` for a list, or null if unknown.
@@ -20,7 +20,7 @@ type Releases = readonly (readonly [chart: string, milvus: string])[];
 /** Stored as a JSON string, like the table of configuration keys, and only parsed when a program needs it. */
 let releases: Releases | undefined;
 function readReleases(): Releases {
-  releases ??= JSON.parse(chartTable) as Releases;
+  releases ??= JSON.parse(getReleasesText()) as Releases;
   return releases;
 }
 
@@ -28,8 +28,8 @@ const sections: Record<string, Node> = {};
 
 /** Returns the top of the values, with this key. Each is parsed at its first use, because most programs need few. */
 function valuesWith(key: string): Branch {
-  if (Object.hasOwn(valueTables, key))
-    sections[key] ??= JSON.parse(valueTables[key] as string) as Node;
+  const texts = getSectionTexts();
+  if (Object.hasOwn(texts, key)) sections[key] ??= JSON.parse(texts[key] as string) as Node;
   return sections;
 }
 
@@ -79,7 +79,7 @@ export function chartNamed(version: string): Chart {
       return typeof found === "object" && found !== null && !Array.isArray(found);
     },
     keysAt: (...path) => {
-      const node = path.length === 0 ? valueTables : find(path);
+      const node = path.length === 0 ? getSectionTexts() : find(path);
       return Object.keys(typeof node === "object" && node !== null ? node : {}).filter(
         (key) => /^\w/.test(key) && find([...path, key]) !== undefined,
       );
