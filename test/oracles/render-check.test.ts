@@ -72,7 +72,9 @@ withOracle("renderers", findRenderers, (searched) => {
       ...chart,
       "app.yaml": `apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: { name: a }\nspec: { source: ${source} }\n`,
     });
-    expect(await check()).toMatch(/^1 .*unmounted-data.*the other values only.*partly checked/s);
+    expect(await check("--verbose")).toMatch(
+      /^1 .*unmounted-data.*the other values only.*partly checked/s,
+    );
   });
 
   test("an overlay that drops the disk fails, and a mistake of its base is shown once", async () => {
