@@ -226,7 +226,7 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
     const page = await open();
     const text = "cluster mine standalone < >";
     await enter(page, text);
-    await page.goto(`${address}style.css`);
+    await page.goto("about:blank");
     await page.goto(address);
     await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
 
