@@ -30,7 +30,7 @@ addEventListener("message", ({ data }: MessageEvent<Preview | null>) => {
   targets.value = target;
   find("#errors").replaceChildren(...errors.map((message) => element("li", {}, message)));
   showPicture(picture, async (component) => vscode.postMessage({ cluster, component }));
-  showFiles(files, `${cluster}-${target}`);
+  showFiles(files, `${cluster}-${target}`, target);
 });
 
 const choose = () => vscode.postMessage({ cluster: clusters.value, target: targets.value });
