@@ -9,6 +9,7 @@ import {
   findCrash,
   isCrash,
   patienceSeconds,
+  rememberedSeconds,
 } from "./condition.ts";
 import type { Container } from "./observations/observations.ts";
 import { identityOf, isStore, type Member } from "./system.ts";
@@ -98,9 +99,6 @@ export type Problem =
       readonly count: number;
       readonly detail: string | undefined;
     };
-
-/** For how long a restart is worth mentioning. */
-export const rememberedSeconds = 24 * 3600;
 
 /** Returns a container of Compose, or the one that decides a pod's condition, as a replica. */
 export function toReplica(container: Container, now: number): Replica {

@@ -51,6 +51,9 @@ export const longestWaitSeconds = 900;
 /** How long a controller, a provisioner or a kubelet may take to do what is due. */
 export const patienceSeconds = 60;
 
+/** For how long a restart is worth mentioning. */
+export const rememberedSeconds = 24 * 3600;
+
 /** A process that a signal ends has the exit code 128 plus the signal's number. */
 export const killedCode = 137;
 export const terminatedCode = 143;

@@ -4,7 +4,8 @@ import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { componentNames } from "../../../compiler/catalog/products.ts";
 import { containerLabel, serviceLabel } from "../../../compiler/model/service-names.ts";
 import { identityOf } from "../system.ts";
-import { type EngineContainer, finalName } from "./project.ts";
+import type { EngineContainer } from "./project.ts";
+import { finalName } from "./running-view.ts";
 
 const helperNames = ["balancer", "backup", "data-check", "prometheus", "grafana", "alertmanager"];
 

@@ -270,8 +270,3 @@ export function isActive({ state }: Container): boolean {
 export function nameServices(containers: readonly Container[]): readonly string[] {
   return [...new Set(containers.map(({ service }) => service))];
 }
-
-/** Returns the name of a container without the ID that Compose puts before it until its predecessor is gone. */
-export function finalName(name: string): string {
-  return name.replace(/^[\da-f]{12}_/, "");
-}

@@ -15,7 +15,6 @@ import { environmentOf } from "../files.ts";
 import type { Container, Observations } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";
 import { hasLostContainer } from "./lost-containers.ts";
-import { finalName } from "./project.ts";
 
 type Fields = Record<string, unknown>;
 
@@ -365,4 +364,9 @@ export function findOtherAliases(
   // The host name is among the aliases, so they can't be compared without it.
   const isHostnameKnown = service.uts === undefined && !String(service.hostname).includes("$");
   return isAsWritten || !isHostnameKnown ? undefined : actual;
+}
+
+/** Returns the name of a container without the ID that Compose puts before it until its predecessor is gone. */
+export function finalName(name: string): string {
+  return name.replace(/^[\da-f]{12}_/, "");
 }

@@ -2,8 +2,7 @@
 
 import { counted, listed } from "../../../base/text/lists.ts";
 import { type Signature, signatures } from "../../../compiler/catalog/signatures.ts";
-import { rememberedSeconds } from "../../cluster/components.ts";
-import { isLooping } from "../../cluster/condition.ts";
+import { isLooping, rememberedSeconds } from "../../cluster/condition.ts";
 import type { Container, LogEntry } from "../../cluster/observations/observations.ts";
 import {
   hasCrashedStore,
