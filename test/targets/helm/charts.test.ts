@@ -4,11 +4,10 @@ import { chartFor, chartNamed, isKnownChart } from "../../../src/compiler/catalo
 import { compareVersions, lines } from "../../../src/compiler/catalog/version.ts";
 
 describe("the chart of a Milvus version", () => {
-  test("is in the table, except that of 3.0", () => {
+  test("is in the table", () => {
     const defaults = lines.flatMap(({ charts }) => Object.values(charts.defaults));
     const unread = defaults.map(chartNamed).filter((chart) => !isKnownChart(chart));
-    for (const { version, keysOf } of unread)
-      expect([version, keysOf]).toEqual(["5.0.33", "5.0.22"]);
+    expect(unread).toEqual([]);
   });
 
   test.each([
