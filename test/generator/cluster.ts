@@ -274,7 +274,8 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
 /** Returns the `target` statements with what a scheduled backup needs on Compose. */
 function withScheduler(targets: readonly Entry[]): readonly Entry[] {
   const compose = targets.find(({ items }) => items[0]?.values[0] === "compose");
-  const settings = [...(compose?.items[0]?.block ?? []), entry("scheduler", "crontab")];
+  // `out` has to stay the last setting, because `splitTarget` relies on that.
+  const settings = [entry("scheduler", "crontab"), ...(compose?.items[0]?.block ?? [])];
   return [
     withBlock("target", ["compose"], settings),
     ...targets.filter((other) => other !== compose),
