@@ -37,7 +37,7 @@ export const wrong = {
     values("kafka: { enabled: false, external: { brokers: kafka:9092 } }"),
     values("ingress: { enabled: true, hosts: [milvus.example.com] }"),
     values("global: { nodeSelector: { pool: db } }"),
-    values("# milvusc:place chart=5.0.28", "auth: { enabled: true }"),
+    values("# milvusc:place chart=5.0.99", "auth: { enabled: true }"),
     needs("storage: { inCluster: { values: { persistance: { size: 20Gi } } } }"),
   ],
   "ignored-section": [
