@@ -143,8 +143,8 @@ const mildChanges: Readonly<Record<string, string>> = {
   "removed-console": "no client needs it",
   "removed-object": "workloads, claims and addresses have kinds of their own",
   "rolling-restart": "a short handover is an outage, and an uncertain one a gap",
+  "unlocked-management": "nothing closes",
   "unprotected-claims": "nothing is deleted now",
-  "unprotected-port": "nothing closes",
   "updated-in-place": "no container is replaced",
   "variable-place": "the place stays the same",
 };
