@@ -388,8 +388,26 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host",
     ],
   },
+  "src/operate/procedures": {
+    modules: [
+      ...reading,
+      "src/base/host",
+      "src/base/host/host.ts",
+      "src/compiler/catalog/charts",
+      "src/compiler/emit",
+      "src/compiler/emit/scripts",
+      "src/operate/apply",
+      "src/operate/cluster",
+      "src/operate/platforms",
+      "src/operate/scripts",
+      "src/review/changes",
+      "targets",
+    ],
+    packages: ["zod/mini"],
+  },
   "src/operate/apply": {
     modules: [
+      "src/operate/procedures",
       "src/base/version.ts",
       "src/compiler/survival",
       "src/compiler/rules/security/short-credentials.ts",

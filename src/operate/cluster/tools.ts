@@ -124,6 +124,28 @@ export class Tools {
     if (ended.status !== 0) throw failureOf(command, { ...ended, errors: lines.join("\n") });
   }
 
+  /**
+   * Runs a command without a time limit, such as a copy. Ctrl-C reaches it. `onError` gets each line of its standard
+   * error at once. The caller looks at the status.
+   */
+  async attemptLong(
+    command: Command,
+    { onError, ...options }: Options & { readonly onError?: (line: string) => void } = {},
+  ): Promise<Ended> {
+    this.stopIfInterrupted();
+    const texts = { stdout: "", stderr: "" };
+    const onText: TextReader = (text, stream) => {
+      texts[stream] += text;
+      if (stream === "stderr") for (const line of text.trimEnd().split("\n")) onError?.(line);
+      return true;
+    };
+    const signal = AbortSignal.any([this.environment.user.interruption]);
+    const ended = await this.#run(command, { ...options, signal, onText, seconds: Infinity });
+
+    this.stopIfInterrupted();
+    return { ...ended, output: texts.stdout + ended.output, errors: texts.stderr + ended.errors };
+  }
+
   /** Gives `onText` what a command prints, for as long as it runs. `signal` ends it early, which is no failure. */
   async stream(
     command: Command,

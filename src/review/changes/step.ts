@@ -2,6 +2,7 @@
  * Defines `Step`: shell commands for the user to run, with the text that explains them. The printed plans for moving
  * data, removing a cluster, upgrading and switching to an imported program all consist of steps.
  */
+import type { Comparison } from "./pair.ts";
 import type { Commands } from "./shell.ts";
 
 export interface Step {
@@ -16,6 +17,8 @@ export interface Step {
   readonly summary?: readonly string[];
   /** Set if the commands make a whole move, so that `--script` can write them into a file. */
   readonly script?: MoveScript;
+  /** The two sides of that move. */
+  readonly comparison?: Comparison;
   /** Whether `milvusc apply --move` can run that script. */
   readonly worksWithApply?: boolean;
   /** It names an edit of the program, after which a script can make the move. */

@@ -3,6 +3,7 @@
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
 import { adviseCommand } from "../../cluster/advice.ts";
 import { ago } from "../../doctor/evidence/evidence.ts";
+import type { Task } from "../../procedures/job.ts";
 import { readWholePlan } from "../flow/changed-meaning.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
@@ -38,6 +39,7 @@ export interface Procedure {
   readonly writesFilesFirst?: boolean;
   /** Set if it takes as long as the roles need to hand over their work. */
   readonly isRolling?: boolean;
+  readonly task: Task;
   readonly script: string;
   readonly words: readonly string[];
   /** What the user can do after it has ended well, and after it has stopped halfway. */

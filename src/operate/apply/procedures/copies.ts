@@ -37,11 +37,18 @@ export async function decideRollback(cluster: ProcedureSession): Promise<Decisio
     return toRun(await cancelRolling(cluster, rolling, installed));
 
   const running = withInstalledRoles(emitted.running, version, []);
-  const script = renderJob(createCopyingJob({ ...emitted, running, later: [installed] }));
-  if (choice.kind === "cancel") return toRun(cancelCopy(cluster, script));
+  const context = { ...emitted, running, later: [installed] };
+  const script = renderJob(createCopyingJob(context));
+  const task = { ...context, kind: "upgrade", from: version } as const;
+  if (choice.kind === "cancel")
+    return toRun({ ...cancelCopy(cluster, script), task: { ...task, verbs: ["cancel"] } });
 
   const differences = (await reader.compareDisks?.(choice.copy)) ?? [];
-  if (differences.length === 0) return toRun(restoreCopy(cluster, choice.copy, script));
+  if (differences.length === 0)
+    return toRun({
+      ...restoreCopy(cluster, choice.copy, script),
+      task: { ...task, verbs: ["rollback"], copy: choice.copy },
+    });
   return toRefuse({
     code: "edit-not-undone",
     reason:
@@ -53,7 +60,11 @@ export async function decideRollback(cluster: ProcedureSession): Promise<Decisio
   });
 }
 
-function restoreCopy(cluster: ProcedureSession, copy: Copy, script: string): Procedure {
+function restoreCopy(
+  cluster: ProcedureSession,
+  copy: Copy,
+  script: string,
+): Omit<Procedure, "task"> {
   const loss = `Everything written since ${describeCopyTime(cluster, copy)} will be lost.`;
   const external = externalStores(cluster.emitted.running);
   const manualTask =
@@ -87,7 +98,10 @@ function restoreCopy(cluster: ProcedureSession, copy: Copy, script: string): Pro
   };
 }
 
-function cancelCopy({ built, installer }: ProcedureSession, script: string): Procedure {
+function cancelCopy(
+  { built, installer }: ProcedureSession,
+  script: string,
+): Omit<Procedure, "task"> {
   const version = built.resolved.deployment.milvusVersion;
   return {
     name: "rollback",
@@ -124,6 +138,13 @@ async function cancelRolling(
     ],
     settles: settledCodes.rollback,
     isRolling: true,
+    task: {
+      ...cluster.emitted,
+      later: [view],
+      kind: "rolling upgrade",
+      from: version,
+      verbs: ["cancel", "clean"],
+    },
     script: renderJob(createRollingJob(context)),
     words: ["cancel", "clean"],
     afterwards: [],
@@ -154,6 +175,7 @@ export function decideDeletion({ emitted, state, copies, installer }: ProcedureS
     notes: ["After this, you can only go back by restoring a backup."],
     steps: ["check that Milvus is running", ...subjects.map((subject) => `DELETE ${subject}`)],
     deleted: copies.flatMap(({ objects }) => objects.map(describeStorage)),
+    task: { ...emitted, running, kind: "delete-copy", copies },
     script: renderJob(createDeletionJob({ ...emitted, running }, copies)),
     words: ["delete-copy"],
     afterwards: [],

@@ -6,7 +6,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
-import { comparisonOf } from "../../../review/changes/pair.ts";
+import { type Comparison, comparisonOf } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { joinMoves } from "../../../review/changes/procedures/joined.ts";
 import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
@@ -156,7 +156,10 @@ async function findMove(
   } else if (isOnDocker) {
     const [hash = "none"] = listHashes(cluster);
     const script = renderJob(createMoveEnding(emitted, hash));
-    return toRun({ ...toProcedure(cluster, script, []), words: ["finish"] });
+    return toRun({
+      ...toProcedure(cluster, comparisonOf(built.view, built.view), script, []),
+      words: ["finish"],
+    });
   }
 
   // This script compares the files with what runs.
@@ -179,18 +182,20 @@ const missingOutput: Refusal = {
 };
 
 function describeMove(cluster: ProcedureSession, move: Step | ProcedureObstacle): Decision {
-  if (!isStep(move) || move.script === undefined) return refuseUnscripted(move);
+  if (!isStep(move) || move.script === undefined || move.comparison === undefined)
+    return refuseUnscripted(move);
 
-  const { script, summary = [] } = move;
+  const { script, comparison, summary = [] } = move;
   const { name } = cluster.built.resolved.deployment;
   const job = joinMoves([{ cluster: name, summary, script, hashes: listHashes(cluster) }]);
   const description = ["milvusc will run a script to migrate the data.", ...summary].join("\n");
   const text = renderScript(job, { fileName: "move.sh", folder: "" });
-  return toRun(toProcedure(cluster, text, [description]));
+  return toRun(toProcedure(cluster, comparison, text, [description]));
 }
 
 function toProcedure(
   cluster: ProcedureSession,
+  comparison: Comparison,
   script: string,
   notes: readonly string[],
 ): Procedure {
@@ -207,6 +212,7 @@ function toProcedure(
       "write the generated files, start Milvus, and count the rows again",
     ],
     settles: [...settledCodes.move, ...ofRunningMilvus],
+    task: { kind: "move", verb: "move", comparison },
     script,
     words: [],
     afterwards: [

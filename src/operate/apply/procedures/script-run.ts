@@ -1,6 +1,8 @@
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { RunningScript } from "../../../base/host/script.ts";
 import { Failure } from "../../cluster/tools.ts";
+import { createJob } from "../../procedures/jobs.ts";
+import { Runner } from "../../procedures/runner.ts";
 import { renderUpgradeScript } from "../../scripts/scripts.ts";
 import { scriptName } from "../../scripts/upgrade/commands.ts";
 import type { UpgradeJob } from "../../scripts/upgrade/job.ts";
@@ -10,6 +12,7 @@ import { findChart } from "../helm/chart.ts";
 import type { Plan } from "../plan.ts";
 import type { Outcome } from "../report.ts";
 import { applyCommand, type Procedure, type ProcedureSession } from "./cluster.ts";
+import { createJobRun } from "./job-run.ts";
 import { Declined, Refused, Tasks } from "./tasks.ts";
 import { verifyResult } from "./verify.ts";
 
@@ -38,6 +41,17 @@ export async function runScript(
   const needsChart = built.view.target === "helm" && procedure.settles !== undefined;
   if (needsChart) await findChart(installer.tools, layOutRelease(built.resolved, "helm"));
   cluster.beginChanges();
+
+  const runner = new Runner(environment, output);
+  const job = await createJob(procedure.task, createJobRun(cluster, tasks, runner, command));
+  if (job !== undefined) {
+    try {
+      await runner.run(job);
+    } catch (error) {
+      return await explainEnd(cluster, procedure, error);
+    }
+    return await finish(cluster, procedure, tasks);
+  }
 
   const script = environment.machine.startScript(procedure.script, procedure.words, host.cwd, {
     ...reader.variables,

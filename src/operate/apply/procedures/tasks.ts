@@ -64,6 +64,12 @@ export class Tasks {
     this.#hasWritten = true;
   }
 
+  async showStart(): Promise<void> {
+    const { environment, installer, output } = this.#cluster;
+    const waited = environment.machine.now() - (this.#startedAt ?? environment.machine.now());
+    await catchFailure(installer.progress().then((progress) => output.progress(progress, waited)));
+  }
+
   /** Shows the progress. Throws a `Failure` at the time limit. */
   async watchStart(): Promise<void> {
     const { request, environment, installer, output } = this.#cluster;

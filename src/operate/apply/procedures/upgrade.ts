@@ -61,6 +61,7 @@ export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
     ],
     manualTask,
     settles: settledCodes.upgradeWithCopy,
+    task: { ...context, kind: "upgrade", from, verbs: ["copy", "upgrade"] },
     script: renderJob(createCopyingJob(context)),
     words: ["copy", "upgrade"],
     afterwards: [
@@ -120,6 +121,13 @@ export async function decideRolling(cluster: ProcedureSession): Promise<Decision
     manualTask,
     settles: settledCodes.upgrade,
     isRolling: true,
+    task: {
+      ...emitted,
+      running,
+      kind: "rolling upgrade",
+      from,
+      verbs: hasBegun ? ["upgrade", "clean"] : ["backup", "upgrade", "clean"],
+    },
     script: renderJob(createRollingJob(context)),
     words: [...(hasBegun ? [] : ["backup"]), "upgrade", "clean"],
     afterwards: [],

@@ -1,0 +1,21 @@
+/** Chooses the job that does a task on the cluster's platform. */
+
+import type { Job, JobRun, Task } from "./job.ts";
+
+/** Returns undefined if the platform still does this task with its shell script. */
+export async function createJob(task: Task, run: JobRun): Promise<Job | undefined> {
+  const { cluster } = run.session;
+
+  if (cluster.kind === "project") {
+    // Compose
+    return undefined;
+  }
+
+  if (task.kind === "move") {
+    // Migrations on Kubernetes, and from Compose
+    return undefined;
+  }
+
+  // Upgrades, rollbacks and deletions on Kubernetes
+  return undefined;
+}
