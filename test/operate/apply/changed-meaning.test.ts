@@ -50,10 +50,9 @@ describe.each(targets)("a cluster file without a version, on %s", (target) => {
   });
 });
 
-/** Makes the saved state one that milvusc 0.18 could have written. */
-function forgetRelease({ docker, kubernetes }: World): void {
-  const strip = (text: string): string =>
-    JSON.stringify({ ...JSON.parse(text), release: undefined });
+/** Makes the saved state one that milvusc 0.18, or the given release, could have written. */
+function forgetRelease({ docker, kubernetes }: World, release?: string): void {
+  const strip = (text: string): string => JSON.stringify({ ...JSON.parse(text), release });
 
   for (const labels of docker.volumes.values())
     if (labels["milvusc.content"]) labels["milvusc.content"] = strip(labels["milvusc.content"]);
@@ -130,3 +129,19 @@ describe.each(targets)("a cluster that everybody reaches, on %s", (target) => {
     expect(world.read(".", "cluster.mvs")).toBe(closed);
   });
 });
+
+test.each(targets.filter((target) => target !== "compose"))(
+  "on %s, --fix keeps a cluster with authentication open in a checkout without the files of 0.19",
+  async (target) => {
+    const login = "authorization on { root unmanaged }";
+    const world = await install(program(target, login, { block: "clients all" }));
+    forgetRelease(world, "0.19.0");
+
+    world.clone(program(target, login));
+    expect(await refusalsOf(world)).toEqual(["changed-meaning"]);
+
+    const fixed = await world.apply(["--yes", "--fix"]);
+    expect(fixed, fixed.said).toMatchObject({ exit: 0, steps: [] });
+    expect(world.read(".", "cluster.mvs")).toContain("clients all not-inherited");
+  },
+);

@@ -28,8 +28,9 @@ export function requireClients(written: Resolved, target: Target): readonly Diag
         "Before milvusc 0.20, turning on authentication admitted every namespace. Now only the cluster's own " +
         "namespace can connect. Git ignores the generated files, so milvusc can't tell which of the two is deployed.",
       help:
-        "Add `clients namespace NAME` to the `target` block, or `clients all not-inherited` to admit every " +
-        `namespace. To admit only the cluster's own, add \`expose client 127.0.0.1:${clientPort}\`.`,
+        "To keep the cluster as it is, run `milvusc apply --fix`, which reads the running cluster. Or say who can " +
+        "connect: add `clients namespace NAME` or `clients all not-inherited` to the `target` block. To admit only " +
+        `the cluster's own namespace, add \`expose client 127.0.0.1:${clientPort}\`.`,
     }),
   ];
 }
