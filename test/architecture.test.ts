@@ -400,6 +400,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/operate/cluster",
       "src/operate/platforms",
       "src/operate/scripts",
+      podFields,
       "src/review/changes",
       "targets",
     ],

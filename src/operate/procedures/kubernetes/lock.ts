@@ -1,27 +1,36 @@
 /**
- * The lock of a job on Kubernetes, which also stores its progress. src/compiler/emit/scripts/kubernetes/lock.sh lists
- * its keys.
+ * The lock of a job that can outlast its run. It is the ConfigMap that `apply` and restore-backup.sh take too, and
+ * src/compiler/emit/scripts/kubernetes/lock.sh describes its keys.
  */
 
 import { contentHash } from "../../../base/text/hash.ts";
+import type { Refusal } from "../../apply/installer.ts";
 import { holderOf, isRunOver, lockRefusal, readNamespaceRun, utcTime } from "../../apply/locks.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
+import { parseObjects } from "../../cluster/kubernetes/reader.ts";
 import { procedureInNamespace } from "../../cluster/procedures.ts";
-import { Failure, failureOf } from "../../cluster/tools.ts";
-import { deleteVersion } from "./delete-version.ts";
+import { type Command, Failure, failureOf } from "../../cluster/tools.ts";
+import { isConflict, requestDeletion } from "./requests.ts";
 
-type Progress = Readonly<Record<string, string>>;
+type Data = Readonly<Record<string, string>>;
 
-export class NamespaceJobLock {
-  /** The ID of this run, which TAKE_OVER names. */
+export interface LockedJob {
+  /** Such as `upgrade`, `rolling upgrade` or `move`. */
+  readonly name: string;
+  /** Tells other people how to finish the job. */
+  readonly finish: string;
+}
+
+export class JobLock {
+  /** The ID with which this run holds the lock. */
   readonly run: string;
-  /** The keys of the lock, as this run last read or wrote them. */
-  progress: Progress = {};
   /** Whether an earlier run of this job had begun to change the cluster. */
   isResumed = false;
   readonly #namespace: Namespace;
   readonly #name: string;
+  /** The lock as this run has last seen it, while it was its own. */
+  #held: KubeObject | undefined;
   #isTried = false;
 
   constructor(namespace: Namespace) {
@@ -32,102 +41,132 @@ export class NamespaceJobLock {
     this.#name = `milvusc-lock-${namespace.instance}`;
   }
 
-  /** Throws if a run holds the lock, or if another job is unfinished. `finish` says how to finish this one. */
-  async take(job: string, finish: string): Promise<void> {
-    const { tools } = this.#namespace;
-    const { environment } = tools;
+  /** The keys of the lock, including those from earlier runs of the job. Only its holder changes them. */
+  get data(): Data {
+    return this.#held?.data ?? {};
+  }
+
+  /** Whether `take` has succeeded. The lock may have been lost since. */
+  get isHeld(): boolean {
+    return this.#held !== undefined;
+  }
+
+  /** Throws if a run holds the lock, or if another job is unfinished. */
+  async take(job: LockedJob): Promise<void> {
     const lock = await this.#read();
-    this.#refuseLocked(lock, job);
+    const refusal = this.#refuse(lock, job);
+    if (refusal) throw new Failure(refusal.reason, refusal.remedy);
 
-    const earlier = lock?.data ?? {};
-    this.isResumed = Boolean(earlier.unfinished);
+    const { environment } = this.#namespace.tools;
+    const data = {
+      job: job.name,
+      ...(!lock?.data?.unfinished && { finish: job.finish, step: "checks" }),
+      run: this.run,
+      holder: `${holderOf(environment)}, process ${environment.user.processId}`,
+      since: utcTime(environment),
+    };
     this.#isTried = true;
-    try {
-      await this.#write(lock, {
-        job,
-        ...(!this.isResumed && { finish, step: "checks" }),
-        run: this.run,
-        holder: `${holderOf(environment)}, process ${environment.user.processId}`,
-        since: utcTime(environment),
-      });
-    } catch (error) {
-      if (error instanceof Failure) this.#refuseLocked(await this.#read(), job);
-      throw error;
+    this.isResumed = Boolean(lock?.data?.unfinished);
+    if (!(await this.#write(lock, data))) {
+      const rival = this.#refuse(await this.#read(), job);
+      throw rival
+        ? new Failure(rival.reason, rival.remedy)
+        : new Failure("another run has just changed the lock", ["Run this command again."]);
     }
-
-    // The earlier run may still be alive. Its request names a version of this object, which is now out of date.
-    if (!earlier.changing) return;
-    const kubectl = this.#namespace.kubectl.bind(this.#namespace);
-    const found = await tools.read(
-      kubectl("get", earlier.changing, "--ignore-not-found", "-o", "name"),
-    );
-    if (found.trim() !== "")
-      await tools.read(kubectl("annotate", "--overwrite", found.trim(), `milvusc/run=${this.run}`));
+    if (lock?.data?.changing) await this.#fence(lock.data.changing);
   }
 
   /** Throws if this run has lost the lock. */
   async check(): Promise<void> {
-    await this.#readOwn();
+    const lock = await this.#read();
+    if (lock?.data?.run !== this.run)
+      throw new Failure(`this run no longer holds the lock on "${this.#namespace.instance}"`, [
+        "Another run has taken it over, so this one changes nothing more.",
+      ]);
+    this.#held = lock;
   }
 
-  /** Saves these keys, and a sign of life. An empty value clears a key. Throws if this run has lost the lock. */
-  async save(progress: Progress = {}): Promise<void> {
-    await this.#write(await this.#readOwn(), progress);
+  /** Sets these keys, and gives a sign of life. Throws if this run has lost the lock. */
+  async update(data: Data = {}): Promise<void> {
+    if (this.#held !== undefined && (await this.#write(this.#held, data))) return;
+
+    // The answer to an earlier update may have been lost, or somebody may have labelled the lock.
+    await this.check();
+    if (!(await this.#write(this.#held, data)))
+      throw new Failure(`someone else keeps changing ConfigMap ${this.#name}`);
   }
 
   /** Deletes the lock if this run holds it. The lock of an unfinished job stays, for the next run of that job. */
   async release(): Promise<void> {
-    const lock = this.#isTried ? await this.#read() : undefined;
+    if (!this.#isTried) return;
+    const lock = await this.#read();
     if (lock?.data?.run !== this.run) return;
 
-    if (lock.data.unfinished) await this.#write(lock, { run: "" });
-    else await deleteVersion(this.#namespace, "configmaps", lock);
+    const isReleased = lock.data.unfinished
+      ? await this.#write(lock, { run: "" })
+      : await requestDeletion(this.#namespace, lock, "Background");
+    if (!isReleased) await this.release();
+  }
+
+  /** The earlier run may still be alive. Its request names a version of this object, which is now out of date. */
+  async #fence(reference: string): Promise<void> {
+    const namespace = this.#namespace;
+    if ((await namespace.list(reference, "--ignore-not-found")).length === 0) return;
+
+    const command = namespace.kubectl(
+      "annotate",
+      "--overwrite",
+      reference,
+      `milvusc/run=${this.run}`,
+    );
+    const ended = await namespace.tools.attempt(command);
+    if (ended.status !== 0 && !ended.errors.includes("(NotFound)")) throw failureOf(command, ended);
   }
 
   async #read(): Promise<KubeObject | undefined> {
-    const wanted = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: this.#name } };
-    return (await this.#namespace.find([wanted]))[0];
+    return (await this.#namespace.list(`configmap/${this.#name}`, "--ignore-not-found"))[0];
   }
 
-  async #readOwn(): Promise<KubeObject> {
-    const lock = await this.#read();
-    if (lock?.data?.run !== this.run)
-      throw new Failure(`this run no longer holds the lock on "${this.#namespace.instance}"`);
-    this.progress = lock.data;
-    return lock;
+  /** Returns false if the lock is no longer `lock`. The server decides that, so two runs can't both succeed. */
+  async #write(lock: KubeObject | undefined, keys: Data): Promise<boolean> {
+    const { tools } = this.#namespace;
+    const data = { ...keys, seen: utcTime(tools.environment) };
+    const [command, input] = lock ? this.#patch(lock, data) : this.#create(data);
+    const ended = await tools.attempt(command, { input });
+    if (isConflict(ended)) return false;
+    if (ended.status !== 0) throw failureOf(command, ended);
+
+    [this.#held] = parseObjects(command, ended.output);
+    return true;
   }
 
-  /** The server refuses this unless the lock is still the version that was read, or is still missing. */
-  async #write(lock: KubeObject | undefined, changes: Progress): Promise<void> {
+  #patch({ metadata: { resourceVersion } }: KubeObject, data: Data): [Command] {
+    const patch = JSON.stringify({ metadata: { resourceVersion }, data });
+    const words = [`configmap/${this.#name}`, "--type=merge", "--output=json", "-p", patch];
+    return [this.#namespace.kubectl("patch", ...words)];
+  }
+
+  #create(data: Data): [Command, string] {
     const namespace = this.#namespace;
-    const { tools, instance } = namespace;
-    const data = { ...changes, seen: utcTime(tools.environment) };
-
-    if (lock === undefined) {
-      const metadata = { name: this.#name, labels: { "milvusc/lock": instance } };
-      const object = namespace.withLabels({ apiVersion: "v1", kind: "ConfigMap", metadata, data });
-      await tools.read(namespace.kubectl("create", "-f", "-"), { input: JSON.stringify(object) });
-    } else {
-      const { resourceVersion } = lock.metadata;
-      const patch = JSON.stringify({ metadata: { resourceVersion }, data });
-      const words = ["patch", `configmap/${this.#name}`, "--type", "merge", "-p", patch];
-      const ended = await tools.attempt(namespace.kubectl(...words));
-      if (ended.status !== 0) throw failureOf(namespace.kubectl(...words.slice(0, 2)), ended);
-    }
-    this.progress = { ...lock?.data, ...data };
+    const metadata = { name: this.#name, labels: { "milvusc/lock": namespace.instance } };
+    const lock = namespace.withLabels({ apiVersion: "v1", kind: "ConfigMap", metadata, data });
+    return [namespace.kubectl("create", "-f", "-", "--output=json"), JSON.stringify(lock)];
   }
 
-  #refuseLocked(lock: KubeObject | undefined, job: string): void {
+  #refuse(lock: KubeObject | undefined, job: LockedJob): Refusal | undefined {
     const { instance, tools } = this.#namespace;
-    const locks = lock ? [lock] : [];
+    const { data = {} } = lock ?? {};
+    const locks = lock
+      ? [{ metadata: { name: "", labels: { "milvusc/lock": instance } }, data }]
+      : [];
     const procedure = procedureInNamespace({ locks, workloads: [], claims: [] }, instance);
-    if (procedure === undefined) return;
+    if (procedure === undefined) return undefined;
 
-    const run = readNamespaceRun(lock?.data);
-    const isOtherJob = procedure.isUnfinished && procedure.job !== job;
-    if (!isOtherJob && (run.id === this.run || isRunOver(run, tools.environment))) return;
-
-    const refusal = lockRefusal(instance, { ...procedure, isUnfinished: isOtherJob }, run.id);
-    throw new Failure(refusal.reason, refusal.remedy);
+    const run = readNamespaceRun(data);
+    if (procedure.isUnfinished && procedure.job !== job.name)
+      return lockRefusal(instance, procedure, run.id);
+    return isRunOver(run, tools.environment)
+      ? undefined
+      : lockRefusal(instance, { ...procedure, isUnfinished: false }, run.id);
   }
 }
