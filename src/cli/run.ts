@@ -1,7 +1,8 @@
 /** Runs a command line, handles all exceptions and returns the exit code. */
+import { wrapText } from "../base/diagnostics/render/wrap.ts";
 import { withOneLineNames } from "../base/host/broken-names.ts";
 import { confine } from "../base/host/confine.ts";
-import { GitFailure, type Host, HostError } from "../base/host/host.ts";
+import { extendHost, GitFailure, type Host, HostError } from "../base/host/host.ts";
 import { toolVersion } from "../base/version.ts";
 import { NoProgramsError } from "../review/repository/files/sources.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
@@ -10,7 +11,7 @@ import { type Call, type Command, exitCodes, isInHook, UsageError } from "./comm
 import { commandGroups, commands } from "./commands/index.ts";
 
 export async function run(words: readonly string[], machine: Host): Promise<number> {
-  const host = withOneLineNames(machine, words);
+  const host = withOneLineNames(withWrapping(machine), words);
   try {
     return await dispatch(words, host);
   } catch (error) {
@@ -25,6 +26,16 @@ export async function run(words: readonly string[], machine: Host): Promise<numb
     }
     return await reportBug(error, host);
   }
+}
+
+/** Returns a host that fits reports to its terminal. */
+function withWrapping(host: Host): Host {
+  return extendHost(host, {
+    writeOutput: (text, kind) =>
+      host.writeOutput(kind === "report" ? wrapText(text, host.output) : text, kind),
+    writeError: (text, kind = "report") =>
+      host.writeError(kind === "report" ? wrapText(text, host.errors) : text),
+  });
 }
 
 async function dispatch(words: readonly string[], host: Host): Promise<number> {
@@ -97,12 +108,14 @@ async function help(
   host: Host,
 ): Promise<number> {
   const { commandHelp, overview } = await import("./help.ts");
+  const { columns } = word === undefined ? host.errors : host.output;
+  const loadAll = () => Promise.all(Object.values(commands).map((load) => load()));
   const text =
     name === undefined
-      ? overview(await Promise.all(Object.values(commands).map((load) => load())), commandGroups)
-      : commandHelp(await findCommand(name));
+      ? overview(await loadAll(), commandGroups, columns)
+      : commandHelp(await findCommand(name), columns);
   if (word === undefined) host.writeError(text);
-  else host.writeOutput(text);
+  else host.writeOutput(text, "report");
   return word === undefined ? exitCodes.usage : exitCodes.success;
 }
 

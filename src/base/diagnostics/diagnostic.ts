@@ -77,8 +77,6 @@ export interface Diagnostic {
   readonly harm?: Harm | undefined;
   /** The finding is about a missing user or group of a pod, which OpenShift would assign. */
   readonly isSolvedByOpenShift?: boolean | undefined;
-  /** Findings with the same group are printed together, such as the open ports of one deployment. */
-  readonly group?: string | undefined;
   /** The container's port that the finding calls open. One entry of `ports` can publish a range of them. */
   readonly openPort?: number | undefined;
   /** The container's port that is published although nothing listens on it. */

@@ -38,8 +38,11 @@ export function withOneLineNames(host: Host, words: readonly string[]): Host {
     },
     writeOutput(text, kind = "text") {
       const isJson = text.startsWith("{");
-      host.writeOutput(kind === "text" && !isJson ? shown(text) : text, kind);
+      host.writeOutput(
+        (kind === "text" || kind === "report") && !isJson ? shown(text) : text,
+        kind,
+      );
     },
-    writeError: (text) => host.writeError(shown(text)),
+    writeError: (text, kind) => host.writeError(shown(text), kind),
   });
 }

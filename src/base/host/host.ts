@@ -135,8 +135,11 @@ export interface Renderer {
   ): { readonly output: string } | { readonly failure: "failed" | "late" | "long" };
 }
 
-/** `file` is the content of a file, which a pipe gets unchanged. `annotations` are commands for GitHub. */
-export type OutputKind = "text" | "file" | "annotations";
+/**
+ * `file` is the content of a file or a log, which a pipe gets unchanged. `annotations` are commands for GitHub. A
+ * `report` is for people, so its sentences are wrapped on a terminal.
+ */
+export type OutputKind = "text" | "report" | "file" | "annotations";
 
 /** Is told about the tools that start, so that it can warn if the PATH was shortened for them. */
 export interface ToolWatcher {
@@ -162,7 +165,8 @@ export interface Host extends Files {
   writeOutput(text: string, kind?: OutputKind): void;
   /** Whether a write has found that nobody reads the output any more, as after `milvusc … | head`. */
   isOutputClosed?(): boolean;
-  writeError(text: string): void;
+  /** The default kind is `report`. */
+  writeError(text: string, kind?: "report" | "text"): void;
   /** Shows a progress line, replacing the previous one. Pass "" to clear it. */
   showProgress(line: string): void;
   /** Milliseconds since an arbitrary start. */

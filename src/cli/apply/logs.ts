@@ -92,7 +92,7 @@ async function printLogs(
     // The host would show a terminal the colours of a data store's log as garbage.
     const shown = hide(isTerminal ? text.replace(colour, "") : text);
     if (stream === "stdout") host.writeOutput(shown, "file");
-    else host.writeError(shown);
+    else host.writeError(shown, "text");
 
     if (host.isOutputClosed?.()) closing.abort();
     return !closing.signal.aborted;

@@ -2,6 +2,7 @@
 
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import type { PrettyStyle } from "../../base/diagnostics/render/style.ts";
+import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
@@ -55,7 +56,7 @@ export class Output implements Printer {
     this.#isAfterEmptyLine = /(?:^|\n)\n$/.test(text);
     this.clearProgress();
     if (this.#hasDocument) this.#host.writeError(this.prepare(text));
-    else this.#host.writeOutput(this.prepare(text));
+    else this.#host.writeOutput(this.prepare(text), "report");
   }
 
   error(text: string): void {
@@ -94,13 +95,18 @@ export class Output implements Printer {
     const line = `${cause.component}: ${cause.reason}${cause.isFirstCrash ? " (first crash, restarting)" : ""}`;
     if (this.#shownCauses.has(line)) return;
     this.#shownCauses.add(line);
-    this.error(`  ${printable(this.hide(line), this.style.ascii)}\n`);
+    const reason = `  ${printable(this.hide(line), this.style.ascii)}`;
+    this.error(`${wrapLine(reason, this.#host.errors)}\n`);
 
     const log = cause.isFirstCrash ? [] : await readLog(cause);
     // A log can also hold secrets that no file has, such as a value of a Secret.
     const source = { name: "log", text: log.join("\n") };
     for (const text of log) {
-      const shown = printable(hideSecrets(this.hide(text), [source]), this.style.ascii);
+      // A stack trace is indented with tabs.
+      const shown = hideSecrets(this.hide(text), [source])
+        .split("\t")
+        .map((part) => printable(part, this.style.ascii))
+        .join("\t");
       this.error(`    | ${shown.slice(0, longestLogLine)}\n`);
     }
   }

@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
 import type { Host } from "../../base/host/host.ts";
 import { listed } from "../../base/text/lists.ts";
+import { linesOfStep } from "../../review/changes/step.ts";
 import { warnIfAssumedNew } from "../../review/guard/compare.ts";
 import { isFromNewerRelease } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
@@ -90,7 +91,7 @@ async function changeLines(
     const { procedure } = withShownMove(call, difference);
     // A hook prints no script. The same build by hand does.
     if (procedure && moves.includes(difference) && !isInHook(call.host))
-      lines.push(procedure.title, "", ...procedure.commands, "");
+      lines.push(procedure.title, "", ...linesOfStep(procedure), "");
     lines.push(...warnings.map((warning) => `warning: ${renderNotice(warning)}`));
     if (outcome === "passed") {
       const restarts = changes.filter(
@@ -133,6 +134,6 @@ export function removalLines({ folder, stamp, steps }: RemovedCluster): readonly
     `warning: ${folderText(folder)} still contains the generated files for cluster "${stamp.cluster}", which ` +
       "is no longer in the cluster file. To remove the cluster, see `milvusc explain removing`. If you moved it " +
       "to another cluster file, build that file with --force.",
-    ...steps.flatMap(({ title, commands }) => ["", title, "", ...commands]),
+    ...steps.flatMap((step) => ["", step.title, "", ...linesOfStep(step)]),
   ];
 }

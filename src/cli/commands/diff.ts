@@ -1,6 +1,7 @@
 /** `milvusc diff`: shows what a change would do to a running cluster. */
 
 import { renderNotice } from "../../base/diagnostics/notice.ts";
+import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import { isMerging, isUnborn } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { escaped } from "../../base/text/markdown.ts";
@@ -137,11 +138,11 @@ async function diffInHook(call: Call): Promise<number> {
     if (call.has("script")) return await finish(call, { ...shown, errors: [] });
 
     const base = shown === outcome ? undefined : "MERGE_HEAD";
-    call.host.writeOutput(renderRefusal(call, shown, base));
+    call.host.writeOutput(renderRefusal(call, shown, base), "report");
     return exitCodes.errors;
   }
 
-  call.host.writeOutput(briefReport(call, outcome));
+  call.host.writeOutput(briefReport(call, outcome), "report");
   return exitCodeOf(verdictOf(outcome, limitsOf(call)));
 }
 
@@ -199,7 +200,7 @@ function print(call: Call, outcome: Outcome): void {
   else {
     write(
       renderPretty(short, styleOf(host, host.output)),
-      [...advice, ...lines].map((line) => `${line}\n`).join(""),
+      [...advice, ...lines].map((line) => `${wrapLine(line, host.output)}\n`).join(""),
     );
   }
 }

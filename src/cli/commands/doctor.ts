@@ -152,7 +152,7 @@ async function examine(call: Call): Promise<number> {
   };
   const onSubject = (subject: string): void => {
     clear();
-    if (!isJson) host.writeOutput(headline(subject, style));
+    if (!isJson) host.writeOutput(headline(subject, style), "report");
   };
   const onProgress = (done: number, all: number): void => {
     if (host.errors.isTerminal) host.showProgress(`${done} of ${all} commands have finished`);
@@ -174,9 +174,8 @@ async function examine(call: Call): Promise<number> {
   const diagnosis = await analyse(seen);
   const selection = from === undefined ? selectExamined(call, seen.files?.applyArguments) : {};
   const advise = (text: string): string => withSelection(text, selection);
-  host.writeOutput(
-    isJson ? renderReportJson(diagnosis, advise) : advise(renderReport(diagnosis, style)),
-  );
+  if (isJson) host.writeOutput(renderReportJson(diagnosis, advise));
+  else host.writeOutput(advise(renderReport(diagnosis, style)), "report");
   const leftOut = await describeLeftOut(call, seen.files);
   host.writeError(leftOut);
   if (save !== undefined)

@@ -7,6 +7,7 @@ import { type Call, type Command, exitCodes, rootOption, UsageError } from "../c
 import { explainWithdrawnImage } from "../explain/image.ts";
 import { explainLogLine } from "../explain/log-line.ts";
 import { overview, pageText } from "../explain/page.ts";
+import { reflow } from "../explain/reflow.ts";
 import { isForeignWord, searchText } from "../explain/search.ts";
 import { topicList, topicNames, topicText } from "../explain/topic.ts";
 import { explainPath } from "../explain/value.ts";
@@ -65,7 +66,7 @@ async function explainOperands(call: Call): Promise<number> {
   const { host, operands } = call;
   const [first, second] = operands;
   const print = (text: string): number => {
-    host.writeOutput(text);
+    host.writeOutput(reflow(text, host.output), "report");
     return exitCodes.success;
   };
   if (first === undefined) return print(call.has("all") ? topicList() : overview());

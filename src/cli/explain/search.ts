@@ -160,5 +160,5 @@ const mostNames = 12;
 function shortList(names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];
   const more = names.length > mostNames ? `, and ${names.length - mostNames} more` : "";
-  return wrap(names.slice(0, mostNames).join(", ") + more, 80);
+  return wrap(names.slice(0, mostNames).join(", ") + more, 78);
 }

@@ -35,8 +35,8 @@ export function topicList(): string {
       "Statements",
       table(Object.entries(statements).map(([name, { summary }]) => [name, summary])),
     ),
-    block("Milvus roles", [roleNames.join(", ")]),
-    block("Dependencies", [productNames.join(", ")]),
+    block("Milvus roles", wrap(roleNames.join(", "), 78)),
+    block("Dependencies", wrap(productNames.join(", "), 78)),
     ...codeLists(),
     pageList(),
     "Run `milvusc explain NAME` for details.",
@@ -78,11 +78,11 @@ export function topicText(words: readonly string[]): string | undefined {
 
 function changeLines({ change = [] }: Entry): string[] {
   return change.flatMap((step, index) =>
-    wrap(step, 80).map((line, at) => (at === 0 ? `${index + 1}. ` : "   ") + line),
+    wrap(step, 75).map((line, at) => (at === 0 ? `${index + 1}. ` : "   ") + line),
   );
 }
 
 function settingLines([name, entry]: [string, Entry]): string[] {
   const text = entry.summary + (entry.default ? ` (default: ${entry.default})` : "");
-  return [...usageOf(name, entry), ...wrap(text, 80).map((line) => `    ${line}`)];
+  return [...usageOf(name, entry), ...wrap(text, 74).map((line) => `    ${line}`)];
 }

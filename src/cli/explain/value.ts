@@ -27,7 +27,7 @@ export async function explainPath(call: Call, file: string, path: string): Promi
   // Report only syntax and binding errors. Values can be explained even if they violate a rule.
   const { resolved, exit } = await clustersOf(call, [file], (code) => phaseOf(code) < 2);
   if (resolved.length > 0 || exit === exitCodes.success)
-    host.writeOutput(explainValue(resolved, path, styleOf(host, host.output)));
+    host.writeOutput(explainValue(resolved, path, styleOf(host, host.output)), "report");
   return exit;
 }
 

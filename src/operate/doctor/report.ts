@@ -1,9 +1,11 @@
 /** Prints a diagnosis, for people and as JSON. */
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { renderJson } from "../../base/diagnostics/render/json.ts";
 import { renderDiagnostic } from "../../base/diagnostics/render/pretty.ts";
 import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/render/style.ts";
+import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { formatAmount } from "../../compiler/model/quantity.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
@@ -30,17 +32,16 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle, caveat?: 
   const rows = containers.map(({ name, condition, restarts }) => {
     const more = restarts === 0 ? "" : ` (${counted(restarts, "restart")})`;
     const room = describeRoom(name, diagnosis);
-    return `  ${paint(style, tones[condition], condition.padEnd(8))}  ${plain(name)}${more}${room}\n`;
+    return renderRow(
+      paint(style, tones[condition], condition.padEnd(8)),
+      name + more + room,
+      style,
+    );
   });
-  const gaps = [...Map.groupBy(notLookedAt, ({ why }) => why)].map(
-    ([why, all]) =>
-      `  ${plain(
-        describeGaps(
-          why,
-          all.map(({ what }) => what),
-        ),
-      )}\n`,
-  );
+  const gaps = [...Map.groupBy(notLookedAt, ({ why }) => why)].map(([why, all]) => {
+    const subjects = all.map(({ what }) => what);
+    return `${wrapLine(`  ${plain(describeGaps(why, subjects))}`, style, 4)}\n`;
+  });
   const parts = [
     rows.join("") +
       stopping.map((name) => `  ${paint(style, "note", "stopping")}  ${plain(name)}\n`).join(""),
@@ -55,6 +56,10 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle, caveat?: 
     `${writeHint(diagnosis)}${paint(style, "strong", plain(describeVerdict(diagnosis, caveat)))}\n`,
   ];
   return parts.map((part) => part && `\n${part}`).join("");
+}
+
+function renderRow(mark: string, text: string, style: PrettyStyle): string {
+  return `${wrapLine(`  ${mark}  ${printable(text, style.ascii)}`, style)}\n`;
 }
 
 function describeRoom(name: string, { room }: Diagnosis): string {
@@ -127,7 +132,7 @@ function checksText(diagnosis: Diagnosis, style: PrettyStyle): string {
   if (checks.length === 0) return "";
   const rows = checks.map(({ outcome, text }) => {
     const [mark, tone] = marks[outcome];
-    return `  ${paint(style, tone, mark.padEnd(8))}  ${printable(text, style.ascii)}\n`;
+    return renderRow(paint(style, tone, mark.padEnd(8)), text, style);
   });
   const address = clientAddress(diagnosis);
   const isReached = !checks.some(({ name, outcome }) => name === "address" && outcome === "failed");
@@ -141,7 +146,7 @@ function applicationsText({ applications = [] }: Diagnosis, style: PrettyStyle):
   const rows = applications.map(({ outcome, text }) => {
     // The doctor has not seen an application work.
     const [mark, tone] = outcome === "passed" ? (["likely", "fix"] as const) : marks[outcome];
-    return `  ${paint(style, tone, mark.padEnd(8))}  ${printable(text, style.ascii)}\n`;
+    return renderRow(paint(style, tone, mark.padEnd(8)), text, style);
   });
   return rows.length === 0 ? "" : `Can your applications use Milvus?\n${rows.join("")}`;
 }

@@ -4,7 +4,8 @@
  */
 
 import { type Notice, noticeKey, renderNotice } from "../../base/diagnostics/notice.ts";
-import { type PrettyStyle, paint, type Tone, wrap } from "../../base/diagnostics/render/style.ts";
+import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/render/style.ts";
+import { wrapLine, wrapText } from "../../base/diagnostics/render/wrap.ts";
 import { oneLine, rangeOf } from "../../base/text/lines.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
@@ -16,7 +17,7 @@ import { type Change, type Rank, ranks } from "./kind.ts";
 import { removalSteps } from "./procedures/removal.ts";
 import type { ReportedDifference, ReportedFile } from "./reported.ts";
 import { asSentence, joinAlike, predicateOf } from "./sentences.ts";
-import type { Step } from "./step.ts";
+import { isByHand, linesOfStep, type Step } from "./step.ts";
 import { haveSameSubjects, labelOf } from "./subject.ts";
 import { withoutRepeats } from "./summary.ts";
 import { describeTotals } from "./totals.ts";
@@ -135,36 +136,37 @@ export function prettyDifference(
   const opensAccess = one.changes.some((change) => change.opensAccess);
   const tone = opensAccess && rank !== "data" ? "warning" : tones[rank];
   const title = paint(style, tone, headlineOf(one));
-  const remarks = (text: string) =>
-    (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
-      (line) => `    ${line}`,
-    );
+  const wrapped = (line: string, indent?: number) => wrapLine(oneLine(line), style, indent);
   const sections = titledSections(one, details).flatMap(({ title, tone, lines }) => [
     "",
     ...(title === undefined ? [] : [paint(style, tone, title)]),
     ...lines.flatMap(({ text, place, remarks: all }) => [
-      `  ${text}${place === undefined ? "" : paint(style, "quiet", `  (${place})`)}`,
-      ...all.flatMap(remarks),
+      wrapped(`  ${text}${place === undefined ? "" : paint(style, "quiet", `  (${place})`)}`),
+      ...all.map((remark) => wrapped(`    ${remark}`)),
     ]),
   ]);
-  const steps = stepsOf(one).flatMap(({ title, commands }) => ["", title, "", ...commands]);
-  const [urgent, warnings] = splitWarnings(
-    one,
-    (text) => `${paint(style, "warning", "warning")}: ${text}`,
+  const steps = stepsOf(one).flatMap((step) => [
+    "",
+    wrapped(step.title),
+    "",
+    ...linesOfStep(step).map((line) => wrapText(oneLine(line), style)),
+  ]);
+  const [urgent, warnings] = splitWarnings(one, (text) =>
+    wrapped(`${paint(style, "warning", "warning")}: ${text}`),
   );
   const heading = paint(style, "strong", `${nameCluster(one)}: `) + title;
-  const list = paragraph(details.map((line) => `  ${line}`));
+  const list = paragraph(details.map((line) => `  ${oneLine(line)}`));
 
   const body = [...list, ...sections, ...steps];
   const lines = [
-    heading,
+    wrapped(heading, 2),
     ...urgent,
     ...body,
     ...(body.length > 0 ? paragraph(warnings) : warnings),
-    ...paragraph(describeKeptNodes(one.keptNodes)),
-    ...paragraph(describeTotals(one.size)),
+    ...paragraph(describeKeptNodes(one.keptNodes).map((line) => wrapped(line))),
+    ...paragraph(describeTotals(one.size).map((line) => wrapped(line))),
   ];
-  return `${lines.map(oneLine).join("\n")}\n`;
+  return `${lines.join("\n")}\n`;
 }
 
 /**
@@ -200,9 +202,9 @@ export function renderMarkdown(all: readonly Difference[]): string {
           ].join("<br>"),
         ),
       ]);
-      const steps = stepsOf(one).flatMap(({ title, commands }) => [
-        `\n${withCode(title)}\n`,
-        ...fenced("sh", commands),
+      const steps = stepsOf(one).flatMap((step) => [
+        `\n${withCode(step.title)}\n`,
+        ...fenced(isByHand(step) ? "text" : "sh", linesOfStep(step)),
       ]);
       const [urgent, warnings] = splitWarnings(one, (text) => `\n**warning:** ${withCode(text)}`);
       const heading = `### ${escaped(nameCluster(one))}: ${withCode(headlineOf(one))}`;

@@ -54,3 +54,13 @@ export interface MoveScript {
   /** Those whose library of shell functions the commands call. */
   readonly platforms: readonly ScriptPlatform[];
 }
+
+/** Whether the step has only instructions. They are stored as comments, so that `commands` is always valid shell. */
+export function isByHand({ commands }: Pick<Step, "commands">): boolean {
+  return commands.length > 0 && commands.every((line) => line.startsWith("# "));
+}
+
+/** Returns the lines to show below the title: the commands, or else the instructions as a plain list. */
+export function linesOfStep(step: Pick<Step, "commands">): readonly string[] {
+  return isByHand(step) ? step.commands.map((line) => line.slice(2)) : step.commands;
+}

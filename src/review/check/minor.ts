@@ -1,4 +1,4 @@
-/** Keeps the report of YAML files short: which findings are minor, which need no excerpt, and which share one block. */
+/** Keeps the report of YAML files short: which findings are minor, and which need a block of their own. */
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { flagAt } from "../../compiler/read/node.ts";
 import type { View } from "../../compiler/read/view.ts";
@@ -57,7 +57,7 @@ export function isMinor(
   { view, environment, path, foldsGaps }: Setting,
 ): boolean {
   const { code, severity } = finding;
-  if (environment === "production" || needsExcerpt(finding)) return false;
+  if (environment === "production" || needsOwnBlock(finding)) return false;
   if (alwaysMinor.includes(code)) return true;
   if (code === "partly-checked") return foldsGaps && severity === "note";
   if (view === undefined) return false;
@@ -110,7 +110,7 @@ function isIgnoredProtection({ code, params }: Diagnostic): boolean {
 }
 
 /** True for what loses data, stops the start or opens the cluster. */
-export function needsExcerpt(finding: Diagnostic): boolean {
+export function needsOwnBlock(finding: Diagnostic): boolean {
   const opens = opening.has(finding.code) || isIgnoredProtection(finding);
   return isError(finding) || finding.harm !== undefined || opens;
 }
@@ -124,12 +124,4 @@ const portRules = [
 
 export function isAboutOpenPort({ code }: Diagnostic): boolean {
   return portRules.some((rule) => rule.code === code);
-}
-
-/** Puts the open ports among one deployment's findings into a group. */
-export function withPortsTogether(
-  findings: readonly Diagnostic[],
-  group: string,
-): readonly Diagnostic[] {
-  return findings.map((finding) => (isAboutOpenPort(finding) ? { ...finding, group } : finding));
 }

@@ -17,7 +17,7 @@ const notice = defineNotices({
 export interface Policy {
   readonly isStrict: boolean;
   readonly failOn: Harm | undefined;
-  /** Whether harmless findings do without their excerpts. */
+  /** Whether harmless findings with the same message share one block. */
   readonly shortens: boolean;
   /** Whether minor findings, and notes that ask for nothing, are reported too. */
   readonly showsAll: boolean;

@@ -29,7 +29,7 @@ import { targetEntries } from "../targets.ts";
 import { mayBeAffected, withoutUnreachable } from "./affected.ts";
 import { asCheckedDeployment, type CheckedDeployment } from "./checked.ts";
 import { findUnusableEncodings } from "./encoding.ts";
-import { isMinor, needsExcerpt, withPortsTogether } from "./minor.ts";
+import { isMinor, needsOwnBlock } from "./minor.ts";
 import { findMissed } from "./missed.ts";
 import { withOtherApplications } from "./other-applications.ts";
 import type { Tally, YamlRun } from "./run.ts";
@@ -120,7 +120,7 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     const isNamedBy = (...about: [Parameters<typeof isFor>[0], string | undefined]) =>
       isFor(...about, view);
     const kept = mergeRepeats(projects.applyAllows(shown, sources[0], isNamedBy), view);
-    return withPortsTogether(withMinorMarked(kept, result, run, foldsGaps), sources[0].name).map(
+    return withMinorMarked(kept, result, run, foldsGaps).map(
       (finding) => run.annotate?.(finding, view) ?? finding,
     );
   });
@@ -156,7 +156,7 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     short: isNamed
       ? []
       : distinct.filter(
-          (finding) => !needsExcerpt(finding) && !oversized.includes(finding.primary.source.name),
+          (finding) => !needsOwnBlock(finding) && !oversized.includes(finding.primary.source.name),
         ),
     deployments: deployed.reduce((sum, { view }) => sum + (view?.clusters ?? 1), 0),
     mainFiles: deployed.map(({ sources }) => sources[0].name),

@@ -36,7 +36,7 @@ test.each([
 test.each([
   ["compose", "docker compose run --rm data-check 'rm -f /data/is'"],
   ["k8s", "delete configmap data-check"],
-  ["helm", "# 5. "],
+  ["helm", "5. "],
 ])("the steps for %s end with `%s`", async (target, step) => {
   const output = await compared(...change(distributed, "3.0.6", "pulsar(3)", "woodpecker"), target);
   expect(output).toContain("allow data-left-behind");

@@ -1,15 +1,10 @@
-/** Renders findings without excerpts: one line for each message, with its places and its other keys. */
+/** Keeps a report short: harmless findings with the same message share a block, and minor ones are only counted. */
 import { positionAt } from "../../text/lines.ts";
 import { counted, listed } from "../../text/lists.ts";
-import { joinCautions, withCautionInHelp } from "../cautions.ts";
+import { joinCautions } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
-import { printable } from "./cells.ts";
-import { compareConsequences } from "./order.ts";
-import { remark } from "./remark.ts";
-import { type PrettyStyle, paint } from "./style.ts";
 
-const mostFiles = 3;
 const mostKeys = 12;
 const quotedKey = /"[^"]+"/;
 
@@ -20,76 +15,45 @@ export interface Shortened {
   readonly folded: readonly Diagnostic[];
 }
 
-export function renderShortened({ brief, folded }: Shortened, style: PrettyStyle): string {
-  const worstFirst = (findings: readonly Diagnostic[]) =>
-    sortDiagnostics(findings).sort(compareConsequences);
-
-  const lines = [
-    ...[...Map.groupBy(worstFirst(brief), ({ code }) => code).values()].flatMap((findings) => [
-      ...headingsOf(findings, style),
-      ...remark("help", adviceOf(findings), style, 1),
-    ]),
-    ...(folded.length > 0 ? [paint(style, "quiet", describeFolded(folded))] : []),
-  ];
-  return `${lines.join("\n")}\n`;
+/** A finding, with the lines that point to others like it. */
+export interface Block {
+  readonly finding: Diagnostic;
+  readonly also: readonly string[];
 }
 
-function describeFolded(folded: readonly Diagnostic[]): string {
-  const codes = [...new Set(folded.map(({ code }) => code))].sort();
-  const count = counted(folded.length, "minor finding isn't", "minor findings aren't");
-  return `${count} shown (${listedUpTo(codes, mostKeys)}). Add --verbose to see ${folded.length > 1 ? "them" : "it"}.`;
-}
-
-function headingsOf(findings: readonly Diagnostic[], style: PrettyStyle): readonly string[] {
+/** Returns one block for each message, whichever key the message quotes. */
+export function sharedBlocks(findings: readonly Diagnostic[]): readonly Block[] {
   const subjectOf = (finding: Diagnostic): string =>
     `${finding.code} ${withoutSecrets(finding).message.replace(quotedKey, "")}`;
 
-  return [...Map.groupBy(findings, subjectOf).values()].map((group) => {
-    const { severity, code, message } = withoutSecrets(group[0] as Diagnostic);
-    const places = printable(`(${linesOf(group)}${otherKeysOf(group)})`, style.ascii);
-    const title = paint(style, severity, `${severity}[${code}]`);
-    return `${title}: ${printable(message, style.ascii)} ${paint(style, "quiet", places)}`;
+  return [...Map.groupBy(sortDiagnostics(findings), subjectOf).values()].map((group) => {
+    const [first, ...others] = group as [Diagnostic, ...Diagnostic[]];
+    const shown = others.slice(0, mostKeys).map((other) => describeOther(other, first));
+    const more = others.length - shown.length;
+    return {
+      finding: { ...first, caution: joinCautions(group) },
+      also: more > 0 ? [...shown, `and ${more} more (add --verbose to see them)`] : shown,
+    };
   });
 }
 
-/** Returns the consequences and helps of one code, each once. A help that only some share begins with their keys. */
-function adviceOf(findings: readonly Diagnostic[]): string | undefined {
-  const shown = findings.map(withoutSecrets);
-  const whys = new Set(shown.flatMap(({ why }) => why?.split("\n") ?? []));
-  const byHelp = Map.groupBy(shown, ({ help }) => help);
-  const helps = [...byHelp]
-    .slice(0, mostKeys)
-    .flatMap(([help, sharing]) =>
-      help && byHelp.size > 1
-        ? `For ${keysOf(sharing) || linesOf(sharing)}: ${help}`
-        : (help ?? []),
-    );
-
-  const help = [...whys, ...helps].join(" ") || undefined;
-  const joined = { ...(findings[0] as Diagnostic), help, caution: joinCautions(findings) };
-  return withoutSecrets(withCautionInHelp(joined)).help?.replaceAll("\n", " ");
+/** Returns the place of a finding, and whatever sets it apart from the first: its key and its help. */
+function describeOther(other: Diagnostic, first: Diagnostic): string {
+  const [own, shown] = [withoutSecrets(other), withoutSecrets(first)];
+  const key = own.message === shown.message ? undefined : quotedKey.exec(own.message)?.[0];
+  const help = own.help === shown.help ? undefined : own.help?.replaceAll("\n", " ");
+  return [placeText(other) + (key ? `, ${key}` : ""), help].filter(Boolean).join(". ");
 }
 
-function keysOf(group: readonly Diagnostic[]): string {
-  const keys = group.flatMap(({ message }) => quotedKey.exec(message)?.[0] ?? []);
-  return listedUpTo([...new Set(keys)], mostFiles);
+export function placeText({ primary: { source, start } }: Diagnostic): string {
+  const { line, column } = positionAt(source, start);
+  return `${source.name}:${line}:${column}`;
 }
 
-function linesOf(group: readonly Diagnostic[]): string {
-  const places = group.map(
-    ({ primary: { source, start } }) => `${source.name}:${positionAt(source, start).line}`,
-  );
-  return listedUpTo([...new Set(places)], mostFiles);
-}
-
-function listedUpTo(words: readonly string[], most: number): string {
-  const rest = words.length > most ? [`${words.length - most} more`] : [];
-  return listed([...words.slice(0, most), ...rest]);
-}
-
-/** The first message names one key. Another may matter more. */
-function otherKeysOf(group: readonly Diagnostic[]): string {
-  const quoted = group.map((finding) => quotedKey.exec(withoutSecrets(finding).message)?.[0]);
-  const keys = [...new Set(quoted)].slice(1).filter((key) => key !== undefined);
-  return keys.length === 0 ? "" : `; the same applies to ${listedUpTo(keys, mostKeys)}`;
+export function describeFolded(folded: readonly Diagnostic[]): string {
+  const codes = [...new Set(folded.map(({ code }) => code))].sort();
+  const rest = codes.length > mostKeys ? [`${codes.length - mostKeys} more`] : [];
+  const names = listed([...codes.slice(0, mostKeys), ...rest]);
+  const count = counted(folded.length, "minor finding isn't", "minor findings aren't");
+  return `${count} shown (${names}). Add --verbose to see ${folded.length > 1 ? "them" : "it"}.`;
 }

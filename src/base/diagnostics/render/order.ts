@@ -1,6 +1,5 @@
 /** Decides what people read first, and what they read only once. JSON and SARIF keep the order of the files. */
 import { type Diagnostic, harmRank, severityRank } from "../diagnostic.ts";
-import type { Block } from "./together.ts";
 
 /** The findings of programs have no `harm`, so their codes tell what is at stake. */
 export const codesByStake = {
@@ -52,12 +51,11 @@ export function compareConsequences(one: Diagnostic, other: Diagnostic): number 
  * Leaves out each line of `why` that an earlier finding of the code has. The risk and the help go only if the finding
  * right above has them.
  */
-export function withoutRepeatedText(blocks: readonly Block[]): readonly Block[] {
+export function withoutRepeatedText(blocks: readonly Diagnostic[]): readonly Diagnostic[] {
   const said = new Set<string>();
   return blocks.map((block, index) => {
-    const { code, harm, why, help, caution, further } = block;
-    // In a block of several findings, a line begins with its codes.
-    const isNew = (line: string) => said.size < said.add(further ? line : `${code}: ${line}`).size;
+    const { code, harm, why, help, caution } = block;
+    const isNew = (line: string) => said.size < said.add(`${code}: ${line}`).size;
     const above = blocks[index - 1]?.code === code ? blocks[index - 1] : undefined;
     const hasSameHelp = above && above.help === help && above.caution === caution;
     return {

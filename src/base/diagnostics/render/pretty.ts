@@ -1,20 +1,19 @@
 /** Renders diagnostics for the terminal: the message, the underlined source lines and the help. */
 
-import { positionAt } from "../../text/lines.ts";
 import { joinCautions, withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
 import { printable } from "./cells.ts";
 import { excerpt, gutterOf, type Mark } from "./excerpt.ts";
 import { type FixStatus, shownFix, untriedStatus } from "./fixes.ts";
-import { renderShortened, type Shortened } from "./folded.ts";
+import { type Block, describeFolded, placeText, type Shortened, sharedBlocks } from "./folded.ts";
 import { limited, limits, omittedText, summaryText } from "./limit.ts";
 import { compareConsequences, withoutRepeatedText } from "./order.ts";
 import { remark } from "./remark.ts";
 import { repeatsByFirst } from "./repeats.ts";
 import { type PrettyStyle, paint } from "./style.ts";
 import { breaksIn, suggestion } from "./suggestion.ts";
-import { type Block, blocksOf } from "./together.ts";
+import { wrapLine } from "./wrap.ts";
 
 export type { PrettyStyle } from "./style.ts";
 
@@ -30,61 +29,50 @@ export function renderPretty(
   statusOf?: FixStatus,
 ): string {
   if (diagnostics.length === 0) return "";
-  const texts = partsOf(diagnostics, style, statusOf).map(({ text }) => text);
+  const texts = partsOf(diagnostics, style, statusOf);
   return [...texts, `${paint(style, "strong", summaryText(diagnostics))}\n`].join("\n");
 }
 
-/** Like `renderPretty`, but `summary` is always the last line, and the `shortened` findings have no excerpt. */
+/** Like `renderPretty`, but `summary` is always the last line, and the `shortened` findings take less room. */
 export function renderReport(
   diagnostics: readonly Diagnostic[],
   style: PrettyStyle,
   summary: string,
   statusOf?: FixStatus,
-  shortened: Shortened = { brief: [], folded: [] },
+  { brief, folded }: Shortened = { brief: [], folded: [] },
   advice = "",
 ): string {
-  const parts = partsOf(diagnostics, style, statusOf);
-  const texts = parts.map(({ text }) => text);
-  const end = `${advice}${paint(style, "strong", summary)}\n`;
-  const [worstShort] = [...shortened.brief, ...shortened.folded].sort(compareConsequences);
-  if (worstShort === undefined) return [...texts, end].join("\n");
-
-  const short = renderShortened(shortened, style);
-  const milder = parts.findIndex(({ of }) => of && compareConsequences(of, worstShort) > 0);
-  const all = milder === -1 ? [...texts, short + end] : [...texts.toSpliced(milder, 0, short), end];
-  return all.join("\n");
-}
-
-interface Part {
-  readonly of?: Diagnostic | undefined;
-  readonly text: string;
+  const texts = partsOf(diagnostics, style, statusOf, sharedBlocks(brief));
+  const minor = folded.length > 0 ? [paint(style, "quiet", describeFolded(folded))] : [];
+  const end = [...minor, paint(style, "strong", summary)].map((line) => wrapLine(line, style, 0));
+  return [...texts, `${advice}${end.join("\n")}\n`].join("\n");
 }
 
 function partsOf(
   diagnostics: readonly Diagnostic[],
   style: PrettyStyle,
   statusOf?: FixStatus,
-): readonly Part[] {
-  const repeats = repeatsByFirst(blocksOf(sortDiagnostics(diagnostics)));
+  shared: readonly Block[] = [],
+): readonly string[] {
+  const repeats = repeatsByFirst(sortDiagnostics(diagnostics));
   const { shown, omittedCount } = limited([...repeats.keys()], limits.people);
-  const sorted = shown.toSorted(compareConsequences);
-  const others = sorted.map((first) => repeats.get(first) ?? []);
-  const cautioned = sorted.map((first, index) => ({
-    ...first,
-    caution: joinCautions([first, ...(others[index] ?? [])]),
-  }));
+  const own = shown.map((first): Block => {
+    const others = repeats.get(first) ?? [];
+    const finding = { ...first, caution: joinCautions([first, ...others]) };
+    return { finding, also: others.map(placeText) };
+  });
+  const blocks = [...own, ...shared].sort((a, b) => compareConsequences(a.finding, b.finding));
 
-  const parts = withoutRepeatedText(cautioned).map((block, index) => ({
-    of: sorted[index],
-    text: renderDiagnostic(block, style, others[index], statusOf),
-  }));
-  return omittedCount > 0 ? [...parts, { text: `${omittedText(omittedCount)}\n` }] : parts;
+  const parts = withoutRepeatedText(blocks.map(({ finding }) => finding)).map((finding, index) =>
+    renderDiagnostic(finding, style, blocks[index]?.also, statusOf),
+  );
+  return omittedCount > 0 ? [...parts, `${omittedText(omittedCount)}\n`] : parts;
 }
 
 export function renderDiagnostic(
-  original: Block,
+  original: Diagnostic,
   style: PrettyStyle,
-  repeats: readonly Diagnostic[] = [],
+  also: readonly string[] = [],
   statusOf: FixStatus = untriedStatus,
 ): string {
   const diagnostic = withoutSecrets(withCautionInHelp(original));
@@ -99,10 +87,9 @@ export function renderDiagnostic(
     added,
   );
   const lines = [
-    headingOf(diagnostic, style),
-    ...(original.further ?? []).map((finding) => headingOf(withoutSecrets(finding), style)),
+    wrapLine(headingOf(diagnostic, style), style),
     ...blocks.flatMap((marks) => excerpt(marks, severity, style, gutter)),
-    ...remark("also", repeats.map(placeText).join("\n") || undefined, style, gutter),
+    ...remark("also", also.join("\n") || undefined, style, gutter),
     ...remark("seen", seen?.join("\n") || undefined, style, gutter),
     ...remark("risk", diagnostic.harm && harms[diagnostic.harm], style, gutter),
     ...remark("why", diagnostic.why, style, gutter),
@@ -130,11 +117,6 @@ function headingOf({ severity, code, message }: Diagnostic, style: PrettyStyle):
     paint(style, severity, `${severity}[${code}]`) +
     paint(style, "strong", `: ${printable(message, style.ascii)}`)
   );
-}
-
-function placeText({ primary: { source, start } }: Diagnostic): string {
-  const { line, column } = positionAt(source, start);
-  return `${source.name}:${line}:${column}`;
 }
 
 /** Groups the underlined spans by file, starting with the file of the primary span. */

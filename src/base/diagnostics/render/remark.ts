@@ -1,7 +1,9 @@
 /** The lines below the excerpt of a diagnostic. */
+
 import { oneLine } from "../../text/lines.ts";
 import { printable } from "./cells.ts";
-import { type PrettyStyle, paint, wrap } from "./style.ts";
+import { type PrettyStyle, paint } from "./style.ts";
+import { wrapLine } from "./wrap.ts";
 
 /** A line such as `= why: …`, wrapped with a hanging indent. */
 export function remark(
@@ -16,11 +18,8 @@ export function remark(
   const indent = gutter + name.length + 5;
   // A line break in a code span comes from a value.
   const lines = text.replace(/`[^`]*`/g, oneLine).split("\n");
-  const words = lines.flatMap((line) => {
-    const plain = printable(line, style.ascii);
-    return style.columns === undefined
-      ? [plain]
-      : wrap(plain, Math.max(30, style.columns - indent));
+  return lines.map((line, index) => {
+    const start = index === 0 ? head : " ".repeat(indent);
+    return wrapLine(start + printable(line, style.ascii), style, indent);
   });
-  return words.map((line, index) => (index === 0 ? head : " ".repeat(indent)) + line);
 }

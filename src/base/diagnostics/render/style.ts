@@ -26,6 +26,11 @@ export function paint(style: PrettyStyle, tone: Tone, text: string): string {
   return style.colour && text !== "" ? `\x1b[${codes[tone]}m${text}\x1b[0m` : text;
 }
 
+export function withoutColour(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: this is the escape that `paint` writes.
+  return text.replace(/\x1b\[[\d;]*m/g, "");
+}
+
 export interface Symbols {
   readonly corner: string;
   readonly wall: string;
@@ -47,7 +52,7 @@ export function wrap(text: string, width: number): string[] {
   let line = "";
   for (const word of wordsOf(text)) {
     const longer = line === "" ? word : `${line} ${word}`;
-    if (line !== "" && widthOf(longer) > width) {
+    if (line !== "" && widthOf(withoutColour(longer)) > width) {
       lines.push(line);
       line = word;
     } else line = longer;

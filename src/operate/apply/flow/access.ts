@@ -1,15 +1,19 @@
 /** Says after a run who can connect to Milvus. */
 import { admissionAdvice, clientsText, loginText } from "../../../compiler/emit/reach/lines.ts";
+import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import type { Plan } from "../plan.ts";
 import type { Session } from "./session.ts";
 
 const accessCodes = ["locked-out-clients", "gained-access", "lost-access", "moved-address"];
 
-/** Returns the lines to print if the run starts the cluster, or changes who can connect. Otherwise undefined. */
+/** Returns the lines to print, given what the doctor has found once the cluster runs. */
+type AccessText = (diagnosis: Diagnosis) => string;
+
+/** Returns the text for a run that starts the cluster, or changes who can connect. Otherwise undefined. */
 export async function describeAccess(
   { built, planned }: Session,
   { presence, difference }: Plan,
-): Promise<string | undefined> {
+): Promise<AccessText | undefined> {
   const changesAccess = difference.changes.some(({ code }) => accessCodes.includes(code));
   if (presence !== "none" && !changesAccess) return undefined;
 
@@ -22,6 +26,10 @@ export async function describeAccess(
   const clients = clientsText(table);
   if (clients === undefined) return undefined;
 
-  const sentence = `Clients can connect ${clients}, ${loginText(resolved.deployment)}.`;
-  return [sentence, admissionAdvice(table, resolved.deployment) ?? []].flat().join("\n");
+  return ({ access: furtherWays = [] }) => {
+    // The doctor's report follows, and names whoever else the engine lets in.
+    const sources = furtherWays.length > 0 ? clients.replace(/^only /, "") : clients;
+    const sentence = `Clients can connect ${sources}, ${loginText(resolved.deployment)}.`;
+    return [sentence, admissionAdvice(table, resolved.deployment) ?? []].flat().join("\n");
+  };
 }

@@ -155,8 +155,8 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
     before,
     failure,
     advice,
-    onSuccess() {
-      if (access !== undefined) output.print(`\n${access}\n`);
+    onSuccess(_session, diagnosis) {
+      if (access !== undefined) output.print(`\n${access(diagnosis)}\n`);
       printPasswordCommand(session);
     },
   });

@@ -51,7 +51,7 @@ interface Steps extends Start {
   /** How to go on after a fault, if the edit cannot be undone. */
   readonly advice?: readonly string[] | undefined;
   /** Prints what is worth knowing after a success. It comes before the report, whose verdict is the last line. */
-  readonly onSuccess?: (session: Session) => void;
+  readonly onSuccess?: (session: Session, diagnosis: Diagnosis) => void;
 }
 
 export interface Conclusion {
@@ -75,7 +75,7 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   const caveat = warnOfDroppedProtections(report.plan?.history);
 
   if (hasEnded && (isHealthy(diagnosis) || diagnosis.status === "unseen"))
-    steps.onSuccess?.(session);
+    steps.onSuccess?.(session, diagnosis);
 
   if (hasEnded && isHealthy(diagnosis)) {
     const render = isUnchanged ? renderSummary : renderReport;

@@ -11,8 +11,8 @@ import { isBalancer, type Member, type System, servesClients } from "../../clust
 const firstDockerWithClosedLoopback = "28.0.0";
 
 const lanLine =
-  "Before Docker 28, other hosts on the same LAN can reach ports that are published on 127.0.0.1. Upgrade " +
-  "Docker, or see `milvusc explain linux-server`.";
+  "Your Docker is older than version 28, so other hosts on your LAN can also reach ports that are published on " +
+  "127.0.0.1. To keep them out, upgrade Docker, or see `milvusc explain linux-server`.";
 
 /** docs.docker.com/engine/network/packet-filtering-firewalls */
 const ufwLine =

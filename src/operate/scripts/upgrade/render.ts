@@ -1,6 +1,7 @@
 /** Prints an upgrade plan for the terminal, as Markdown for a page or ticket, or as JSON. */
 
-import { type PrettyStyle, paint, wrap } from "../../../base/diagnostics/render/style.ts";
+import { type PrettyStyle, paint } from "../../../base/diagnostics/render/style.ts";
+import { wrapLine } from "../../../base/diagnostics/render/wrap.ts";
 import { escaped, fenced } from "../../../base/text/markdown.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import type { Plan } from "./plan.ts";
@@ -68,7 +69,7 @@ function shell(lines: readonly string[]) {
 export function renderPretty(plan: Plan, style: PrettyStyle): string {
   const folded = (text: string | undefined): readonly string[] => {
     if (text === undefined) return [];
-    return style.columns === undefined ? [text] : wrap(text, Math.max(40, style.columns));
+    return wrapLine(text, style).split("\n");
   };
   const part = ({ label, text, code }: PrintedPart) => [
     ...folded(label === undefined ? text : `${label}: ${text}`).map((line, index) =>

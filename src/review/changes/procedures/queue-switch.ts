@@ -97,7 +97,8 @@ export function queueSwitch(comparison: Comparison, platform: Platform): Step | 
       ...(forget === undefined
         ? ["# 5. Apply the new files."]
         : [
-            `# 5. Make milvusc's startup data check forget the old queue: ${forget}`,
+            "# 5. Make milvusc's startup data check forget the old queue:",
+            `#    ${forget}`,
             "# 6. Apply the new files.",
           ]),
     ],
