@@ -24,11 +24,18 @@ describe.each([
 
   test("minor findings share one line", async () => {
     const ran = await check();
-    expect(inFull(ran)).toEqual(["unmounted-data", "unavailable-image", "exposed-metrics"]);
+    expect(inFull(ran)).toEqual([
+      "unmounted-data",
+      "unavailable-image",
+      "exposed-metrics",
+      "missing-restart-policy",
+    ]);
     expect(ran.errors.match(/.*unordered-start.*/g)).toEqual([
       expect.stringMatching(/^2 minor findings .*--verbose/),
     ]);
-    expect(ran.errors).toMatch(/^warning\[missing-restart-policy\].*\n.*help/m);
+    expect(ran.errors).toMatch(
+      /^warning\[missing-restart-policy\].*\n(?:.+\n)+? *= also: b\/compose/m,
+    );
   });
 
   test("--as production folds nothing", async () => {

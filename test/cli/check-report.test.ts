@@ -52,12 +52,12 @@ test("a message and a consequence are said once", async () => {
 describe("a folder does not fold", () => {
   test("a login that can be bypassed", async () => {
     const text = yamlOf({ standalone: "image: milvusdb/milvus:v2.5.6" });
-    expect(linesWith(await check({ "compose.yaml": text }), /^\S.*2\.5\.6/)).toMatchSnapshot();
+    expect(linesWith(await check({ "compose.yaml": text }), /^warning.*2\.5\.6/)).toMatchSnapshot();
   });
 
   test("a misspelt key of the chart", async () => {
     const report = await check({ "milvus/values.yaml": values("queryNode: { replica: 2 }") });
-    expect(report).toMatch(/unknown-chart-key.*\n.*`queryNode.replicas`/);
+    expect(report).toMatch(/unknown-chart-key.*\n(?:.+\n)+.*`queryNode.replicas`/);
   });
 });
 

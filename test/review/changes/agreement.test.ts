@@ -19,7 +19,7 @@ test("a new version with another default queue leads to the edit that keeps the 
   host.writeFile("c.mvs", standalone("milvus 2.6.27"));
   const { exit, errors } = await build();
   expect(exit).toBe(1);
-  expect(linesWith(/= help:|^# \d|cluster\b.*--/, errors)).toMatchSnapshot();
+  expect(linesWith(/= help:|^\d\. |cluster\b.*--/, errors)).toMatchSnapshot();
   expect(errors).toContain("`milvusc apply --upgrade copy`");
 
   const [, statement] = /= help: .*?`(storage .*?)`/.exec(errors);

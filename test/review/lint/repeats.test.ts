@@ -25,7 +25,7 @@ test.each(["json", "sarif"])("%s has each of them", async (format) => {
   expect(codes.filter((code) => code === "exposed-metrics")).toHaveLength(3);
 });
 
-test("another chart gets one line for its values and templates, and its subchart one", async () => {
+test("another chart gets one note for its values and templates, and its subchart one", async () => {
   const values =
     "image: { repository: milvusdb/milvus, tag: v2.5.27 }\nqueryNode: { replicaCount: 2 }\nauth: {}\n";
   const template =
