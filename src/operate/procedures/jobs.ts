@@ -7,8 +7,12 @@ export async function createJob(task: Task, run: JobRun): Promise<Job | undefine
   const { cluster } = run.session;
 
   if (cluster.kind === "project") {
-    // Compose
-    return undefined;
+    if (task.kind === "move")
+      return await (await import("./docker/move.ts")).createMove(task, run, cluster);
+    if (task.kind === "delete-copy")
+      return (await import("./docker/deletion.ts")).createDeletion(task, run, cluster);
+    if (task.kind !== "upgrade") throw new Error("Compose has no rolling upgrade");
+    return new (await import("./docker/upgrade.ts")).ComposeUpgrade(task, run, cluster);
   }
 
   if (task.kind === "move") {

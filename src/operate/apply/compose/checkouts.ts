@@ -7,7 +7,7 @@ import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { hostPath, isMilvus } from "../../cluster/docker/containers.ts";
 import { isFromHere, locateProject } from "../../cluster/docker/locate.ts";
-import { isOneOff } from "../../cluster/docker/objects.ts";
+import { type Inspected, isOneOff } from "../../cluster/docker/objects.ts";
 import {
   describeFiles,
   type EngineContainer,
@@ -59,29 +59,40 @@ function isStartedFrom(project: Project, { raw }: EngineContainer): boolean {
   return isFromHere(raw, ...describeFiles(project));
 }
 
-/** Returns a refusal if an unfinished rename is filling our volumes. Its lock is that of the old project. */
-export function refuseUnfinishedRename(
+/** Returns the unfinished migration from another project that is filling our volumes. It has that project's lock. */
+export function findUnfinishedRename(
   project: Project,
-  { outsiders }: Inventory,
-): readonly Refusal[] {
+  containers: readonly Inspected[],
+): { readonly project: string; readonly finish: string | undefined } | undefined {
   const own = listOwnSources(project);
-  const job = outsiders
-    .map(({ raw }) => raw.Config?.Labels ?? {})
+  const labels = containers
+    .map(({ Config }) => Config?.Labels ?? {})
     .filter((labels) => labels["milvusc.unfinished"] !== project.name)
     .find((labels) =>
       labels["milvusc.note"]?.split("\t").some((location) => own.includes(location)),
     );
+  return (
+    labels && { project: String(labels["milvusc.unfinished"]), finish: labels["milvusc.finish"] }
+  );
+}
+
+export function refuseUnfinishedRename(
+  project: Project,
+  { outsiders }: Inventory,
+): readonly Refusal[] {
+  const job = findUnfinishedRename(
+    project,
+    outsiders.map(({ raw }) => raw),
+  );
   if (job === undefined) return [];
 
   return [
     {
       code: "other-project",
       reason:
-        `the migration from project "${job["milvusc.unfinished"]}" hasn't finished, so the copied ` +
+        `the migration from project "${job.project}" hasn't finished, so the copied ` +
         "data may be missing rows",
-      remedy: [
-        `To finish it, run this in the checkout where it was started: ${job["milvusc.finish"]}`,
-      ],
+      remedy: [`To finish it, run this in the checkout where it was started: ${job.finish}`],
     },
   ];
 }

@@ -18,10 +18,26 @@ import {
 } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { describeMissingMigration } from "../../../review/changes/stores.ts";
-import { contentCopyFor } from "../../scripts/contents.ts";
+import { type ContentCopy, contentCopyFor } from "../../scripts/contents.ts";
 import { hasOwnName, type Mounted, mountsOf, ownServices } from "./docker.ts";
-import { type Members, memberCopies } from "./members.ts";
-import { type Moves, moveScript } from "./move-commands.ts";
+import { memberCopies } from "./members.ts";
+import { moveScript } from "./move-commands.ts";
+
+export type Members = readonly [Mounted, ...Mounted[]];
+
+/** A store whose own tools copy its contents. */
+export interface MemberMove {
+  readonly product: string;
+  readonly method: ContentCopy;
+  readonly from: Members;
+  readonly to: Members;
+}
+
+export interface Moves {
+  /** Volumes and folders that are copied as they are, if Docker says that their place differs. */
+  readonly files: readonly { readonly from: Mounted; readonly to: Mounted }[];
+  readonly members: readonly MemberMove[];
+}
 
 const title =
   "To make this change and keep the data, generate a migration script and run it. Milvus will be down while " +
@@ -43,7 +59,14 @@ export function move(comparison: Comparison, rebuild: Rebuild): Step | Procedure
     title,
     commands: writeAndRun(rebuild),
     summary: summaryOf(comparison, moves),
-    script: moveScript(comparison, moves, rebuild),
+    script: moveScript(
+      comparison,
+      {
+        ...moves,
+        members: moves.members.map((move) => ({ ...move, copy: memberCopies[move.method] })),
+      },
+      rebuild,
+    ),
   };
 }
 
@@ -75,7 +98,13 @@ function summaryOf({ before, after }: Comparison, { files, members }: Moves): re
   ];
 }
 
-function movesOf({ before, after, changedStores, kept }: Comparison): Moves | ProcedureObstacle {
+/** Returns what a migration copies, or why it can't. */
+export function movesOf({
+  before,
+  after,
+  changedStores,
+  kept,
+}: Comparison): Moves | ProcedureObstacle {
   const [old, now] = [mountsOf(before), mountsOf(after)];
   const of = (mounts: readonly Mounted[], { workloads }: Store) =>
     mounts.filter(({ workload }) => workloads.includes(workload.name));
@@ -83,10 +112,9 @@ function movesOf({ before, after, changedStores, kept }: Comparison): Moves | Pr
     const { before: one, after: other } = store;
     const [[from, ...moreOld], [to, ...moreNew]] = [of(old, one), of(now, other)];
     const { product } = one;
-    const way = contentCopyFor(store);
-    if (!way || !from || !to) return [];
-    const copy = memberCopies[way];
-    return { product, copy, from: [from, ...moreOld] as const, to: [to, ...moreNew] as const };
+    const method = contentCopyFor(store);
+    if (!method || !from || !to) return [];
+    return { product, method, from: [from, ...moreOld] as const, to: [to, ...moreNew] as const };
   });
   const files = old.flatMap((from) => {
     const to = now.find(

@@ -90,7 +90,7 @@ export function nameUpgradeStep(version: View, later: readonly View[]): string {
 }
 
 /** The roles that Milvus wants started before the others, in an upgrade to another release series. */
-function findFirstRoles(before: View, after: View): readonly string[] {
+export function findFirstRoles(before: View, after: View): readonly string[] {
   const [from, to] = [before.milvus.text, after.milvus.text];
   if (lineName(from) === lineName(to)) return [];
 
