@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import * as net from "node:net";
 import { hostname, tmpdir, uptime, userInfo } from "node:os";
 import { dirname, join } from "node:path";
-import type { Readable } from "node:stream";
+import { PassThrough, type Readable, type Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ToolWatcher } from "./host.ts";
 import { startProgram } from "./programs.ts";
@@ -58,6 +58,12 @@ export interface Machine {
   answers(host: string, port: number): Promise<boolean>;
   /** Runs a program without a shell. */
   run(program: string, words: readonly string[], limits: Limits): Promise<Ended>;
+  /** Runs two commands without a time limit. The second reads what the first prints, and `onBytes` gets how much. */
+  pipe(
+    commands: readonly [from: readonly string[], to: readonly string[]],
+    signal: AbortSignal,
+    onBytes: (count: number) => void,
+  ): Promise<readonly Ended[]>;
   readonly startScript: typeof startScript;
   /** The flags of an x86 processor. */
   flags(): readonly string[] | undefined;
@@ -96,6 +102,10 @@ export function createMachine(searched: string, watcher?: ToolWatcher): Machine 
       const ended = await run(program, words, searched, limits);
       if (ended.status !== 0) watcher?.recordFailure();
       return ended;
+    },
+    pipe: (commands, signal, onBytes) => {
+      for (const [program = ""] of commands) watcher?.beforeStart(program);
+      return pipe(commands, searched, signal, onBytes);
     },
     startScript: (text, words, folder, variables) => {
       const script = startScript(text, words, folder, { ...toolVariables, ...variables });
@@ -209,6 +219,40 @@ async function answers(host: string, port: number): Promise<boolean> {
   return await emits(connect(options), "secureConnect");
 }
 
+const progressBytes = 16 * 2 ** 20;
+
+function pipe(
+  commands: Parameters<Machine["pipe"]>[0],
+  searched: string,
+  signal: AbortSignal,
+  onBytes: (count: number) => void,
+): Promise<readonly Ended[]> {
+  const [[sender = "", ...senderWords], [receiver = "", ...receiverWords]] = commands;
+  let count = 0;
+  const stream = new PassThrough({
+    transform(chunk: Buffer, _, next) {
+      count += chunk.length;
+      if (count % progressBytes < chunk.length) onBytes(count);
+      next(null, chunk);
+    },
+  });
+
+  const limits = { seconds: Infinity, bytes: 2 ** 20, signal };
+  const withoutReader = new AbortController();
+  const kill = withoutReader.signal;
+  const sending = run(sender, senderWords, searched, { ...limits, kill }, { output: stream });
+  const receiving = run(receiver, receiverWords, searched, limits, { input: stream });
+  return Promise.all([
+    sending.finally(() => stream.end()),
+    // Without a reader, the sender would wait forever. tar ends before it has read the padding of an archive.
+    receiving.then((ended) => {
+      if (ended.status === 0) stream.unpipe().resume();
+      else withoutReader.abort();
+      return ended;
+    }),
+  ]);
+}
+
 /** Only so much of one line is looked at. */
 const longestLine = 16 * 1024;
 
@@ -217,6 +261,7 @@ function run(
   words: readonly string[],
   searched: string,
   { seconds, bytes, onLine, input, variables, cwd, signal, kill, isInteractive, onText }: Limits,
+  streams: { readonly input?: Readable; readonly output?: Writable } = {},
 ): Promise<Ended> {
   return new Promise((resolve) => {
     const env = { ...process.env, ...variables, ...toolVariables, PATH: searched };
@@ -233,7 +278,9 @@ function run(
     signal?.addEventListener("abort", interrupt);
     kill?.addEventListener("abort", giveUp);
     // A program that ends before it has read its input says why in its exit code.
-    child.stdin?.on("error", () => undefined).end(input);
+    child.stdin?.on("error", () => undefined);
+    if (streams.input && child.stdin) streams.input.pipe(child.stdin);
+    else child.stdin?.end(input);
     const texts = { stdout: "", stderr: "" };
     let count = 0;
     const end = (status: Ended["status"]): void => {
@@ -248,6 +295,10 @@ function run(
     };
     const timer = seconds === Infinity ? undefined : setTimeout(giveUp, seconds * 1000);
     for (const name of ["stdout", "stderr"] as const) {
+      if (name === "stdout" && streams.output) {
+        child.stdout?.pipe(streams.output, { end: false });
+        continue;
+      }
       if (onText !== undefined) {
         readWholeLines(child[name], (text) => onText(text, name) || end("long"));
         continue;

@@ -146,6 +146,23 @@ export class Tools {
     return { ...ended, output: texts.stdout + ended.output, errors: texts.stderr + ended.errors };
   }
 
+  /**
+   * Gives `command` what a command of other tools prints, and returns how both have ended. There is no time limit, and
+   * Ctrl-C reaches them. `onBytes` gets how much has passed.
+   */
+  async pipe(
+    [otherTools, source]: readonly [Tools, Command],
+    command: Command,
+    onBytes: (count: number) => void,
+  ): Promise<readonly Ended[]> {
+    const { machine, user } = this.environment;
+    this.stopIfInterrupted();
+    const commands = [otherTools.#withOptions(source), this.#withOptions(command)] as const;
+    const ends = await machine.pipe(commands, AbortSignal.any([user.interruption]), onBytes);
+    this.stopIfInterrupted();
+    return ends;
+  }
+
   /** Gives `onText` what a command prints, for as long as it runs. `signal` ends it early, which is no failure. */
   async stream(
     command: Command,
@@ -163,15 +180,13 @@ export class Tools {
     if (this.environment.user.interruption.aborted) throw new Interruption();
   }
 
-  #run(
-    [program = "", ...words]: Command,
-    limits: Omit<Parameters<Machine["run"]>[2], "bytes">,
-  ): Promise<Ended> {
-    const options = this.#optionsByProgram[program] ?? [];
-    return this.environment.machine.run(program, [...options, ...words], {
-      ...limits,
-      bytes: mostBytes,
-    });
+  #withOptions([program = "", ...words]: Command): Command {
+    return [program, ...(this.#optionsByProgram[program] ?? []), ...words];
+  }
+
+  #run(command: Command, limits: Omit<Parameters<Machine["run"]>[2], "bytes">): Promise<Ended> {
+    const [program = "", ...words] = this.#withOptions(command);
+    return this.environment.machine.run(program, words, { ...limits, bytes: mostBytes });
   }
 }
 
