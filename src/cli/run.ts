@@ -9,6 +9,7 @@ import { parseArguments, unknownName } from "./arguments.ts";
 import { reportBug } from "./bug.ts";
 import { type Call, type Command, exitCodes, isInHook, UsageError } from "./command.ts";
 import { commandGroups, commands } from "./commands/index.ts";
+import { hasRequiredVersion } from "./required-version.ts";
 
 export async function run(words: readonly string[], machine: Host): Promise<number> {
   const host = withOneLineNames(withWrapping(machine), words);
@@ -77,6 +78,8 @@ async function runConfined(command: Command, asked: Call): Promise<number> {
   const call = confined(command, asked);
   const { tools } = call.host;
   try {
+    if (!(await hasRequiredVersion(command.name, call))) return exitCodes.errors;
+
     const exitCode = await command.run(call);
     if (exitCode !== exitCodes.success) tools?.explainFailures();
     return exitCode;

@@ -47,6 +47,21 @@ export const projectCodes = defineCodes({
         "# .milvusc.yaml\nallow:\n  - code: missing-restart-policy\n    reason: started by the tests\n",
     },
   },
+  "wrong-milvusc-version": {
+    severity: "error",
+    summary: "this release of milvusc doesn't match `required-version` in `.milvusc.yaml`",
+    background:
+      "Another release may generate different files or find different problems, so commands that check or " +
+      "change anything stop. `status`, `logs`, `history` and `doctor` still work.",
+    source: "milvusc explain checking-yaml",
+    messages: {
+      version: message`this project requires milvusc ${"requirement"}, but you're running ${"version"}`,
+    },
+    examples: {
+      wrong: '# .milvusc.yaml\nrequired-version: "<0.20"\n',
+      right: '# .milvusc.yaml\nrequired-version: ">=0.20"\n',
+    },
+  },
   "ignored-project-setting": {
     severity: "warning",
     summary: "a project file, or an entry in its `overrides`, has no effect",

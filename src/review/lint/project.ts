@@ -10,6 +10,7 @@ import {
 import { isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
+import { toolVersion } from "../../base/version.ts";
 import type { Allow } from "../../compiler/read/allow.ts";
 import { pasteHelp } from "../../compiler/read/diagnostics.ts";
 import {
@@ -23,6 +24,7 @@ import {
 import { parseYaml, YamlProblem } from "../../compiler/read/yaml.ts";
 import type { Environment } from "../../compiler/rules/rule.ts";
 import { projectCodes } from "./diagnostics.ts";
+import { meetsRequirement } from "./required-version.ts";
 
 /** Tests a path from the project file's folder. It has `/` between its parts, and after a folder. */
 export type Matcher = (path: string) => boolean;
@@ -59,7 +61,8 @@ export interface Override {
 }
 
 const defaultKeys = ["environment", "milvus", "chart"];
-const topKeys = ["exclude", "allow", ...defaultKeys, "overrides", "all", "render"];
+const versionKey = "required-version";
+const topKeys = ["exclude", "allow", ...defaultKeys, "overrides", "all", "render", versionKey];
 const allowKeys = ["code", "reason", "for", "paths"];
 
 /** After a mistake, the project has all entries that are right. */
@@ -106,7 +109,9 @@ class ProjectReader {
     const file = parseYaml(source, "1.2");
     if (file instanceof YamlProblem) {
       const problem = file.message.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
-      const help = /alias/i.test(problem) ? quoteHelp : pasteHelp(file.at);
+      const hasBareOperator = /^required-version: *[>!]/m.test(source.text);
+      const ofPaths = /alias/i.test(problem) ? quoteHelp : pasteHelp(file.at);
+      const help = hasBareOperator ? requirementHelp : ofPaths;
       this.#report(code, "syntax", { at: file.at, params: { problem }, help });
       return undefined;
     }
@@ -119,7 +124,27 @@ class ProjectReader {
     const [root, second] = file.documents;
     if (second)
       this.#expected(second, "the file", "a single YAML document", "Remove the `---` line.");
+    // The other keys may be those of a newer release, so they aren't read.
+    if (!this.#allowsThisRelease(root)) return undefined;
     return root && this.#isMap(root, "the file", topKeys) ? root : undefined;
+  }
+
+  #allowsThisRelease(root: YamlNode | undefined): boolean {
+    const node = get(root, versionKey);
+    if (node === undefined) return true;
+
+    // YAML reads `0.20` as the number 0.2.
+    const requirement = typeof node.value === "number" ? textOfSpan(node.at) : (textAt(node) ?? "");
+    const isMet = meetsRequirement(toolVersion, requirement);
+    if (isMet === undefined)
+      this.#expected(node, `"${versionKey}"`, "a version or a range of versions", requirementHelp);
+    if (isMet === false)
+      this.#report("wrong-milvusc-version", "version", {
+        at: node.at,
+        params: { requirement, version: toolVersion },
+        help: "Install a matching release of milvusc (see `milvusc explain install`), or change the requirement.",
+      });
+    return isMet !== false;
   }
 
   #allow(node: YamlNode): ProjectAllow | undefined {
@@ -201,7 +226,9 @@ class ProjectReader {
       this.#report(code, "unknown", {
         at: keyAt ?? at,
         params: { what: "key", name },
-        help: meant(name, keys) ?? `Use one of: ${keys.join(", ")}.`,
+        help:
+          meant(namesForVersion.includes(name) && keys === topKeys ? versionKey : name, keys) ??
+          `Use one of: ${keys.join(", ")}.`,
       });
     return node.fields !== undefined;
   }
@@ -227,6 +254,12 @@ class ProjectReader {
     this.#report(code, "expected", { at: spanOfNode(node), params: { what, expected }, help });
   }
 }
+
+/** What people try when they want to pin milvusc. By its spelling, `milvusc` would lead to `milvus`. */
+const namesForVersion = ["milvusc", "milvusc-version", "version"];
+
+const requirementHelp =
+  'Put it in quotes, as in `required-version: "0.20.0"` or `required-version: ">=0.20, <0.21"`.';
 
 const quoteHelp = "If a path starts with * or !, put it in double quotes.";
 

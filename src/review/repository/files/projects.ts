@@ -76,7 +76,9 @@ export class Projects {
     const reading = this.#host.read(path);
     const text = reading.kind === "text" ? reading.text : "";
     const key =
-      /^(?:exclude|allow|overrides|environment|chart|all|render):|^milvus: *["']?v?\d/m.exec(text);
+      /^(?:exclude|allow|overrides|environment|chart|all|render|required-version):|^milvus: *["']?v?\d/m.exec(
+        text,
+      );
     if (key === null) return;
     const source = { name: paths.relative(cwd, path), text };
     this.warnings.push(
