@@ -36,9 +36,12 @@ export interface Installer {
   progress(): Promise<Progress>;
   /** Drops what `progress` has cached. It is called before each step. */
   forgetProgress?(): void;
-  /** Reads what `destroy` would remove. `recorded` also has the data that the cluster has left behind. */
-  readDestruction(recorded?: OwnData): Promise<Destruction>;
+  /** Reads what the command would remove. `recorded` also has the data that the cluster has left behind. */
+  readDestruction(recorded?: OwnData, command?: StopCommand): Promise<Destruction>;
 }
+
+/** Both remove the workloads. Only `destroy` also deletes Helm's history, and says how to delete the data. */
+export type StopCommand = "stop" | "destroy";
 
 export interface Findings {
   readonly refusals: readonly Refusal[];

@@ -120,9 +120,13 @@ export class Helm {
     if (last?.status.startsWith("pending"))
       throw "Error: another operation (install/upgrade/rollback) is in progress";
 
-    const objects = render(values, last === undefined);
+    const isInstall = last === undefined || last.status === "uninstalled";
+    if (last && isInstall)
+      Object.assign(last, { status: "superseded", description: "superseded by new release" });
+
+    const objects = render(values, isInstall);
     const status =
-      { killed: last ? "pending-upgrade" : "pending-install", undefined: "deployed" }[fault] ??
+      { killed: isInstall ? "pending-install" : "pending-upgrade", undefined: "deployed" }[fault] ??
       "failed";
     const record = {
       revision: (last?.revision ?? 0) + 1,
@@ -154,6 +158,15 @@ export class Helm {
       });
   }
 
+  uninstall(keepsHistory = false) {
+    const { kubernetes } = this.world;
+    const last = this.history.at(-1);
+    for (const object of [...(last?.objects ?? []), ...kubernetes.ofKind("Pod")])
+      kubernetes.remove(titleOf(object));
+    if (keepsHistory) last.status = "uninstalled";
+    else this.history = [];
+  }
+
   run(words, { cwd, fault, input }) {
     const [verb, what] = words.filter((word) => !word.startsWith("--namespace="));
     const after = (option) => words.filter((_, index) => words[index - 1] === option);
@@ -163,14 +176,21 @@ export class Helm {
         this.world.kubernetes.objects.has(`Secret sh.helm.release.v1.shop.v${revision}`),
     );
 
+    // As Helm 3.14, the oldest that milvusc supports.
+    if (verb === "upgrade" && this.history.at(-1)?.status === "uninstalled")
+      throw 'Error: UPGRADE FAILED: "shop" has no deployed releases';
+
     if (verb === "pull") return "";
+    if (verb === "uninstall") return this.uninstall(words.includes("--keep-history"));
     if (verb === "template")
       return printManifest(render(parse(input), !words.includes("--is-upgrade")));
     if (words.includes("--dry-run=server"))
       return JSON.stringify({
-        manifest: printManifest(render(parse(input), this.history.length === 0)),
+        manifest: printManifest(
+          render(parse(input), verb === "install" || this.history.length === 0),
+        ),
       });
-    if (verb === "upgrade") {
+    if (verb === "upgrade" || verb === "install") {
       if (!words[3].endsWith(".tgz")) throw "Error: repo milvus not found";
       const sets = after("--set").map((text) =>
         parse(text.replace(/(\w+)\.(\w+)=(.*)/, "$1: { $2: $3 }")),

@@ -4,7 +4,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { nameCluster } from "../../../review/changes/headings.ts";
 import { adviseCommand } from "../../cluster/advice.ts";
 import { Failure } from "../../cluster/tools.ts";
-import type { Destruction } from "../installer.ts";
+import type { Destruction, StopCommand } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
 import { openReader } from "../procedures/reader.ts";
 import { warnBeforeStop } from "../record/long-stop.ts";
@@ -23,9 +23,6 @@ import {
 } from "./session.ts";
 import { nameGaps } from "./verdict.ts";
 
-/** Both commands run the same steps. Only `destroy` goes on to say how to delete the data. */
-export type StopCommand = "stop" | "destroy";
-
 export async function stopCluster(session: Session, command: StopCommand): Promise<Outcome> {
   const isStop = command === "stop";
   const { request, output, installer, built } = session;
@@ -33,7 +30,7 @@ export async function stopCluster(session: Session, command: StopCommand): Promi
   const obstacle = (await refuseDeletion(session)) ?? (await installer.lock.refusal());
   if (obstacle) return refuse(session, [obstacle]);
 
-  const plan = await withKeptCopies(session, await readDestruction(session));
+  const plan = await withKeptCopies(session, await readDestruction(session, command));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
 
   await requireNoOrphans(session);
@@ -74,7 +71,7 @@ async function remove(
   shown: Destruction,
   command: StopCommand,
 ): Promise<Destruction["dataDeletions"]> {
-  const plan = await readDestruction(session);
+  const plan = await readDestruction(session, command);
   requireSamePlan([shown.removed, shown.refusals], [plan.removed, plan.refusals]);
 
   const { roles } = await (await openReader(session)).readState();
@@ -83,12 +80,12 @@ async function remove(
     plan.data,
     roles.map(({ image }) => image),
   );
-  const { dataDeletions } = await readDestruction(session);
+  const { dataDeletions } = await readDestruction(session, command);
 
   const run = createRun(session);
   for (const step of plan.steps) await run.runStep({ ...step, isFinal: true });
 
-  const { removed: remaining } = await session.installer.readDestruction();
+  const { removed: remaining } = await session.installer.readDestruction({}, command);
   if (remaining.length > 0)
     throw new Failure("some parts of the cluster weren't removed", [
       ...remaining,

@@ -6,7 +6,13 @@ import { currentText } from "../../../compiler/read/value.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
 import { type Command, Failure } from "../../cluster/tools.ts";
-import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
+import {
+  type Destruction,
+  type Installed,
+  nothingInstalled,
+  type OwnData,
+  type StopCommand,
+} from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
@@ -131,9 +137,12 @@ function withCommittedChanges(session: Session, record: DataRecord): DataRecord 
 }
 
 /** Returns the plan of `destroy`, with the data that only the record knows, and the record itself. */
-export async function readDestruction({ installer }: Session): Promise<Destruction> {
+export async function readDestruction(
+  { installer }: Session,
+  command: StopCommand,
+): Promise<Destruction> {
   const survey = await installer.records.survey();
-  const plan = await installer.readDestruction(keepExisting(survey));
+  const plan = await installer.readDestruction(keepExisting(survey), command);
   const refusals = plan.refusals.length > 0 ? plan.refusals : refuseNamesake(survey);
 
   const { holder, isForeign } = survey;

@@ -6,7 +6,7 @@ import { chartName, chartRepository } from "../../../compiler/catalog/charts/ind
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import type { Built } from "../../cluster/built.ts";
 import { values as anyValues, isPending } from "../../cluster/helm/history.ts";
-import { parseManifest, type Release, selectUnannotated } from "../../cluster/helm/release.ts";
+import { type FoundRelease, parseManifest, selectUnannotated } from "../../cluster/helm/release.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { errorLines, forbiddenError, unknownKindError } from "../../cluster/kubernetes/reader.ts";
 import { whyOf } from "../../cluster/output.ts";
@@ -45,13 +45,13 @@ export async function renderChart(
   { folder }: Built,
   layout: Installation,
   values: unknown,
-  release: Release | undefined,
+  { release, isUninstalled }: FoundRelease,
 ): Promise<Rendering> {
   const { file } = await findChart(tools, layout);
 
   // The record of a killed run blocks even the dry run of an upgrade.
   const isBlocked = release !== undefined && isPending(release.latest);
-  const command = [
+  const upgrade = [
     ...(isBlocked ? ["helm", "template"] : ["helm", "upgrade", "--install"]),
     ...[layout.name, file],
     ...["--version", layout.chart.version, "--namespace", layout.namespace, "-f", "-"],
@@ -60,6 +60,7 @@ export async function renderChart(
       : ["--reset-values", "--dry-run=server", "--output=json"]),
     ...(isBlocked && release.revisions.length > 1 ? ["--is-upgrade"] : []),
   ];
+  const command = isUninstalled ? toReinstallation(upgrade) : upgrade;
   const ended = await tools.attempt(command, {
     input: JSON.stringify(values),
     cwd: chartFile(layout) && folder,
@@ -78,6 +79,12 @@ export async function renderChart(
     unannotated: selectUnannotated(manifest),
     refusals: [],
   };
+}
+
+/** Returns `helm upgrade --install` for a release of which only the history is left. Helm 3.14 can't upgrade that. */
+export function toReinstallation(upgrade: Command): Command {
+  const rest = upgrade.slice(3).filter((word) => word !== "--reset-values");
+  return ["helm", "install", "--replace", ...rest];
 }
 
 function explainRejection(ended: Ended, { namespace }: Installation): Refusal {

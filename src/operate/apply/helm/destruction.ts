@@ -38,12 +38,12 @@ export async function readReleaseDestruction(
   namespace: Namespace,
   seen: Seen,
   recorded: OwnData,
+  keepsHistory: boolean,
 ): Promise<Destruction> {
-  const { release, live, running, forbidden } = seen;
+  const { release, isUninstalled, live, running, forbidden } = seen;
   if (forbidden.length > 0) throw namespace.lackOfRights("get", forbidden);
   const own = await readOwnObjects(namespace);
 
-  const isUninstalled = release?.latest.status === "uninstalled";
   const files = release && !isUninstalled ? [asValuesFile(release, namespace)] : undefined;
   const installed =
     files && (await sideOf({ ...built.snapshot, files, counterpart: built.view.files })).value;
@@ -76,13 +76,20 @@ export async function readReleaseDestruction(
     recorded,
   });
   const workloads = leftovers.going.filter(isWorkload);
+  const title = `Helm release ${namespace.instance}`;
+  const isStopped = keepsHistory && isUninstalled;
   return {
     removed: [
-      ...(release ? [`Helm release ${namespace.instance}`] : []),
+      ...(release && !isStopped ? [title] : []),
       ...leftovers.going.map(titleOf),
       ...own.removed,
     ],
-    kept: [...kept, ...leftovers.kept, ...own.kept],
+    kept: [
+      ...kept,
+      ...leftovers.kept,
+      ...own.kept,
+      ...(release && keepsHistory ? [`the history of ${title}`] : []),
+    ],
     data,
     unchecked: [...own.unchecked, ...unchecked],
     warnings: [],
@@ -95,7 +102,9 @@ export async function readReleaseDestruction(
     ],
     steps: [
       ...own.steps.first,
-      ...(release ? planUninstall(namespace, leftovers, { spared, lost, isUninstalled }) : []),
+      ...(release
+        ? planUninstall(namespace, leftovers, { spared, lost, isUninstalled, keepsHistory })
+        : []),
       ...own.steps.last,
     ],
     dataDeletions: deletionSteps(namespace, claims),
@@ -129,13 +138,14 @@ interface Restoration {
   readonly lost: readonly KubeObject[];
   /** Only the history is left of the release. */
   readonly isUninstalled: boolean;
+  readonly keepsHistory: boolean;
 }
 
 /** Milvus needs its stores to shut down. The release goes last, so that a second run knows what is left. */
 function planUninstall(
   namespace: Namespace,
   { going, closed }: ReleaseLeftovers,
-  { spared, lost, isUninstalled }: Restoration,
+  { spared, lost, isUninstalled, keepsHistory }: Restoration,
 ): readonly Step[] {
   const roles = going.filter(readRole);
   const others = going.filter((object) => !roles.includes(object) && !closed.includes(object));
@@ -143,7 +153,10 @@ function planUninstall(
 
   // A hook may delete anything.
   const uninstall = [...helmCommand(namespace, "uninstall"), "--no-hooks"];
-  if (spared.length + lost.length === 0) return [...deletions, commandStep(uninstall)];
+  const removeObjects = isUninstalled ? [] : [commandStep([...uninstall, "--keep-history"])];
+  const removeAll = keepsHistory ? [] : [commandStep(uninstall)];
+  if (spared.length + lost.length === 0)
+    return [...deletions, ...(keepsHistory ? removeObjects : removeAll)];
 
   // Helm has no option that spares an object. Until these are back, its history still has them.
   const copies = [...spared, ...lost].map(
@@ -154,14 +167,14 @@ function planUninstall(
   );
   return [
     ...deletions,
-    ...(isUninstalled ? [] : [commandStep([...uninstall, "--keep-history"])]),
+    ...removeObjects,
     ...awaitSteps(namespace, spared),
     {
       ...commandStep(["kubectl", "create", "-f", "-"]),
       input: printObjects(copies, namespace.name),
       comment: `restores ${copies.map(referTo).join(", ")}`,
     },
-    commandStep(uninstall),
+    ...removeAll,
   ];
 }
 

@@ -4,7 +4,12 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
 import { hasMilvusChart, isPending } from "../../cluster/helm/history.ts";
-import { helmCommand, type Release, readRelease } from "../../cluster/helm/release.ts";
+import {
+  type FoundRelease,
+  helmCommand,
+  type Release,
+  readRelease,
+} from "../../cluster/helm/release.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Refusal } from "../installer.ts";
@@ -12,8 +17,7 @@ import { installedFile } from "../kubernetes/installed-side.ts";
 import { managedRefusals, otherInstallerRefusals } from "../kubernetes/refusals.ts";
 import { runningKinds } from "../kubernetes/rollout.ts";
 
-export interface Seen {
-  readonly release: Release | undefined;
+export interface Seen extends FoundRelease {
   /** The live objects that the release or one of its failed revisions names. */
   readonly live: readonly KubeObject[];
   /** The resources among them that the user may not read, such as `roles`. */
@@ -27,14 +31,14 @@ export async function lookAtRelease(
   namespace: Namespace,
   read: typeof readRelease = readRelease,
 ): Promise<Seen> {
-  const [release, running] = await Promise.all([
+  const [{ release, isUninstalled }, running] = await Promise.all([
     read(namespace),
     namespace.list(`${runningKinds},persistentvolumeclaims`),
   ]);
 
   const named = release ? [release, ...release.attempts].flatMap(({ objects }) => objects) : [];
   const { objects, forbidden } = await namespace.tryFind(uniqueBy(named, titleOf));
-  return { release, running, live: objects, forbidden };
+  return { release, isUninstalled, running, live: objects, forbidden };
 }
 
 /** Returns the installed values as the file that they would have come from. */

@@ -6,7 +6,7 @@ import type { Built } from "../../cluster/built.ts";
 import { readManifest, readReleaseOrHistory } from "../../cluster/helm/release.ts";
 import { type Namespace, nameChartObjects } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
-import type { OwnData } from "../installer.ts";
+import type { OwnData, StopCommand } from "../installer.ts";
 import {
   type Destruction,
   type Findings,
@@ -116,7 +116,7 @@ class Helm implements Installer {
     };
   }
 
-  async readDestruction(recorded: OwnData = {}): Promise<Destruction> {
+  async readDestruction(recorded: OwnData = {}, command?: StopCommand): Promise<Destruction> {
     const ofParent = refuseParent(
       this.#layout,
       'To remove Milvus, disable the "milvus" dependency in your chart and upgrade the release.',
@@ -126,7 +126,13 @@ class Helm implements Installer {
     const seen = await lookAtRelease(this.#namespace, readReleaseOrHistory);
     const ofOwner = refuseRelease(seen, this.#namespace, this.lock.followsKilledRun);
     if (ofOwner.length > 0) return refuseDestruction(ofOwner);
-    return await readReleaseDestruction(this.#built, this.#namespace, seen, recorded);
+    return await readReleaseDestruction(
+      this.#built,
+      this.#namespace,
+      seen,
+      recorded,
+      command === "stop",
+    );
   }
 
   forgetProgress(): void {

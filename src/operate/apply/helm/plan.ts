@@ -203,7 +203,7 @@ async function decideUpgrade(situation: Situation): Promise<Decision> {
   const { release } = seen;
   const values = situation.values.main.documents[0]?.value;
   const render = (input: unknown = values): Promise<Rendering> =>
-    renderChart(namespace.tools, built, layout, input, release);
+    renderChart(namespace.tools, built, layout, input, seen);
 
   // A published chart never changes, so for equal values the release has its rendering. A file can be replaced.
   const isRenderingKnown = isSame(release?.values, values) && chartFile(layout) === undefined;
@@ -264,7 +264,7 @@ function chooseSetUp(
   isCurrent: boolean,
 ): Pick<Decision, "setUp" | "areStoresEmpty"> {
   // The first revision does it by itself, as long as no upgrade replaces it.
-  if (release === undefined || (isCurrent && release.latest.revision === 1))
+  if (release === undefined || (isCurrent && release.revisions.length === 1))
     return { setUp: [], areStoresEmpty: false };
 
   const claims = running.filter(({ kind }) => kind === "PersistentVolumeClaim");

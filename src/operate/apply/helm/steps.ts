@@ -11,7 +11,7 @@ import { printObjects } from "../../cluster/kubernetes/reader.ts";
 import type { Command, Tools } from "../../cluster/tools.ts";
 import { deletionSteps, referTo } from "../kubernetes/removal.ts";
 import { commandStep, type Step } from "../steps/step.ts";
-import { findChart } from "./chart.ts";
+import { findChart, toReinstallation } from "./chart.ts";
 import { holdReplicas, prepareFields, removeFailedFields } from "./corrections.ts";
 import type { Seen } from "./installed.ts";
 import { policyKey } from "./leftovers.ts";
@@ -49,9 +49,13 @@ export async function planUpgrade(
     ...(upgrade ? holdReplicas(upgrade, request.view) : []),
   ];
   // The lock has created the namespace by then.
+  const commandFor = (chart: Command, options: Command): Command => {
+    const command = [...upgradeCommand(layout, true, chart), ...common, ...options];
+    return seen.isUninstalled ? toReinstallation(command) : command;
+  };
   const upgradeWith = (options: Command): Step => ({
-    ...commandStep([...upgradeCommand(layout, true, [file]), ...common, ...options], folder),
-    shown: [...upgradeCommand(layout, true, source), ...common, ...options],
+    ...commandStep(commandFor([file], options), folder),
+    shown: commandFor(source, options),
   });
 
   const plain = upgradeWith([]);

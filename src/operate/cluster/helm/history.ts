@@ -14,6 +14,7 @@ const revision = z.object({
 export type Revision = z.infer<typeof revision>;
 
 export interface History {
+  /** Those since the release was last installed. The objects of earlier ones were removed with it. */
   readonly revisions: readonly Revision[];
   readonly latest: Revision;
   /** The revision from which Helm computes an upgrade: the last one that was deployed, or else the latest. */
@@ -22,12 +23,18 @@ export interface History {
 
 export const history: z.ZodMiniType<History> = z.pipe(
   z.tuple([revision], revision),
-  z.transform((revisions) => {
-    const latest = revisions.at(-1) ?? revisions[0];
+  z.transform((all) => {
+    const latest = all.at(-1) ?? all[0];
+    const revisions = all.slice(all.slice(0, -1).findLastIndex(isReplaced) + 1);
     const base = revisions.findLast(({ status }) => status === "deployed") ?? latest;
     return { revisions, latest, base };
   }),
 );
+
+/** Helm gives an uninstalled revision this description when the release is installed again. */
+function isReplaced({ description }: Revision): boolean {
+  return description === "superseded by new release";
+}
 
 /** What `helm get values` prints. */
 export const values = z.record(z.string(), z.unknown());

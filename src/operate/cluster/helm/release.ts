@@ -48,18 +48,29 @@ export function helmCommand({ name, instance }: ReleasePlace, ...verb: readonly 
   return ["helm", ...verb, instance, "--namespace", name];
 }
 
-/** Returns undefined only if Helm says that there is no such release, or that it was uninstalled. */
-export async function readRelease(place: ReleasePlace): Promise<Release | undefined> {
+export interface FoundRelease {
+  /** Undefined only if Helm says that there is no such release, or that it was uninstalled. */
+  readonly release: Release | undefined;
+  /** Only its history is left, as after `milvusc stop`. */
+  readonly isUninstalled: boolean;
+}
+
+/** Returns the release, if it is installed. */
+export async function readRelease(place: ReleasePlace): Promise<FoundRelease> {
   const known = await readHistory(place);
-  if (known === undefined || known.latest.status === "uninstalled") return undefined;
-  return await readRevisions(place, known);
+  const isUninstalled = known?.latest.status === "uninstalled";
+  return {
+    release: known && !isUninstalled ? await readRevisions(place, known) : undefined,
+    isUninstalled,
+  };
 }
 
 /** Returns what `readRelease` does, and also an uninstalled Milvus whose history Helm has kept. */
-export async function readReleaseOrHistory(place: ReleasePlace): Promise<Release | undefined> {
+export async function readReleaseOrHistory(place: ReleasePlace): Promise<FoundRelease> {
   const known = await readHistory(place);
-  if (known?.latest.status === "uninstalled" && !hasMilvusChart(known.latest)) return undefined;
-  return known && (await readRevisions(place, known));
+  const isUninstalled = known?.latest.status === "uninstalled";
+  const isOurs = known !== undefined && (!isUninstalled || hasMilvusChart(known.latest));
+  return { release: isOurs ? await readRevisions(place, known) : undefined, isUninstalled };
 }
 
 async function readRevisions(place: ReleasePlace, known: History): Promise<Release> {

@@ -35,7 +35,7 @@ describe("`helm history`", () => {
   };
 
   test("means no release if Helm says so", async () => {
-    expect(await read(1, "Error: release: not found\n")).toBeUndefined();
+    expect(await read(1, "Error: release: not found\n")).toEqual({ isUninstalled: false });
   });
 
   test.each([

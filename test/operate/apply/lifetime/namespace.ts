@@ -6,19 +6,6 @@ import { Checkout } from "./checkout.ts";
 import { renderCluster } from "./program.ts";
 import type { PlainCommand, Program, Site, Store } from "./site.ts";
 
-class Releases extends Helm {
-  uninstall(): void {
-    for (const object of this.history.at(-1)?.objects ?? [])
-      this.world.kubernetes.remove(titleOf(object));
-    this.world.kubernetes.removeAll("Pod");
-    this.history = [];
-  }
-
-  run(words, options) {
-    return words.includes("uninstall") ? this.uninstall() : super.run(words, options);
-  }
-}
-
 /** Its controllers also create PVCs, which have contents. */
 class Cluster extends Kubernetes {
   store: Store = { rows: [], starts: [] };
@@ -60,7 +47,7 @@ export class Namespace extends Checkout implements Site {
     this.target = target;
     for (const chart of target === "helm" ? ["5.0.19", "5.0.33"] : [])
       this.ownFiles[`deploy/milvus-${chart}.tgz`] = "";
-    this.world.helm = new Releases(this.world);
+    this.world.helm = new Helm(this.world);
     this.world.kubernetes = this.#cluster;
     this.#cluster.put({
       kind: "Secret",
