@@ -32,10 +32,12 @@ export function widthOf(text: string): number {
   return width;
 }
 
-/** Replaces control characters, so that the text is safe to print. */
+/** Replaces control characters, so that the text is safe to print. Tabs, as in a stack trace, become spaces. */
 export function printable(text: string, ascii: boolean): string {
   if (/^[\x20-\x7e]*$/.test(text)) return text;
-  return [...text].map((character) => cellOf(character, ascii).text).join("");
+  return cellsOf(text, ascii)
+    .map((cell) => cell.text)
+    .join("");
 }
 
 function cellOf(character: string, ascii: boolean): Cell {

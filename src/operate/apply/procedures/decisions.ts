@@ -182,7 +182,10 @@ export function chooseRollback(
   const remedy = other
     ? [`Set \`milvus ${other}\` again in the cluster file, to match the installed version.`]
     : [
-        "You can only return to an older Milvus version by restoring a backup. See `milvusc explain restore`.",
+        "To undo a change such as a bad setting, revert your edit of the cluster file and run `milvusc apply`. " +
+          "That keeps all data, whereas --rollback is only for going back to an older Milvus version.",
+        "Without a rollback copy, you can only return to an older version by restoring a backup. See " +
+          "`milvusc explain restore`.",
       ];
   return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
 }
