@@ -1,6 +1,6 @@
 /** `milvusc apply`: builds, compares with what is installed, asks, installs, and waits until Milvus serves. */
 import { createMachine } from "../../base/host/machine.ts";
-import { outageRefusals } from "../../operate/apply/codes/outages.ts";
+import { allowableCodes } from "../../operate/apply/codes/index.ts";
 import { clusterOptions, procedureOptions } from "../apply/options.ts";
 import { type Command, environmentOption, formatOption, rootOption } from "../command.ts";
 import { failOnOption } from "../diff/fail-on.ts";
@@ -43,9 +43,8 @@ export const apply: Command = {
       name: "allow",
       value: "CODE",
       many: true,
-      choices: Object.keys(outageRefusals),
-      summary:
-        "apply a change that milvusc would otherwise refuse because it would take Milvus down",
+      choices: allowableCodes,
+      summary: "apply a change that milvusc would otherwise refuse with this code",
     },
     failOnOption,
     formatOption(["pretty", "json", "markdown"]),

@@ -33,6 +33,7 @@ import { describeHistory, describeStart } from "./record/texts.ts";
 import { overruleUnstarted } from "./record/unstarted.ts";
 import { findUndercutVersion, findUnpinnedImage, weighVersions } from "./record/versions.ts";
 import { downgradeCodes, joinRefusals, refuseChanges, seriesCodes } from "./refusals.ts";
+import { changesCluster } from "./steps/step.ts";
 
 type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" | "steps";
 
@@ -235,7 +236,7 @@ export function withFindings(plan: Plan, findings: Partial<Findings>): Plan {
 export function reachesRank(plan: Plan, limit: Limit): boolean {
   const { difference, steps, fields, removed, unchecked, presence } = plan;
   const isSeenToDiffer = presence === "none" || fields.length + removed.length > 0;
-  const hasDrift = steps.length > 0 && (isSeenToDiffer || unchecked.length === 0);
+  const hasDrift = changesCluster(steps) && (isSeenToDiffer || unchecked.length === 0);
   if ((hasDrift || plan.hasAddedFields) && limit === "restart") return true;
 
   return difference.changes.some((change) => reaches(change, limit));
@@ -360,5 +361,8 @@ function chooseHeading(
 
   const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
   if (isUnknown) return "no changes were found, but some checks were skipped";
-  return steps.length > 0 ? "the running cluster doesn't match the generated files yet" : undefined;
+  if (changesCluster(steps)) return "the running cluster doesn't match the generated files yet";
+  return steps.length > 0
+    ? "the cluster won't change, but this checkout is missing its passwords"
+    : undefined;
 }

@@ -53,6 +53,12 @@ export const refusalKinds: readonly RefusalKind[] = Object.entries(groups).flatM
     })),
 );
 
+/** The codes that `--allow` accepts. */
+export const allowableCodes: readonly string[] = [
+  ...Object.keys(outageRefusals),
+  "wrong-root-password",
+];
+
 /** Returns the code with which a change or an error of the build is refused. */
 export function refusalCodeOf(cause: Change | Diagnostic): RefusalCode {
   return cause.code as ForwardedCode;

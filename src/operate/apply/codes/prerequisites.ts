@@ -23,6 +23,15 @@ export const prerequisiteRefusals = {
     why: "A newly generated value wouldn't match the one that Milvus and your applications use.",
     help: "Restore the `.env` file or the Secret. To set new values instead, see `milvusc explain passwords`.",
   },
+  "wrong-root-password": {
+    summary:
+      "the root password in `.env` or in the Secret differs from the one that Milvus accepts",
+    why: "The containers may have the only copy of the working password, and the change would replace them.",
+    help:
+      "Put the working password back. To make Milvus use the new one instead, run `milvusc apply " +
+      "--set-root-password`. If milvusc can't query Milvus and you know that the new password works, add " +
+      "`--allow wrong-root-password`.",
+  },
   "conflicting-secret": {
     summary:
       "a password has different values in the project's `.env` and in the `.env` next to the included file",

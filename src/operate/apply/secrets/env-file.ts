@@ -76,7 +76,7 @@ export class EnvFile implements SecretStore {
     if (values.length === 0) return undefined;
 
     const description = `copy ${listed(values.map(([name]) => name))} from the containers into ${this.#path}`;
-    return { action: "secret", description, run: async () => this.#write(values) };
+    return { action: "secret", description, isLocal: true, run: async () => this.#write(values) };
   }
 
   printReset(keys: readonly SecretKey[], hasRoot: boolean): readonly string[] {

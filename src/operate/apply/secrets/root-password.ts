@@ -20,6 +20,7 @@ import {
   unknownPassword,
 } from "./set-password.ts";
 import { type Lookup, type Stored, secretKeyOf } from "./store.ts";
+import { refuseWrongPassword } from "./wrong-password.ts";
 
 export interface PasswordPlan {
   /** Milvus has the program's password, or the step or the refusal deals with it. */
@@ -68,6 +69,9 @@ export async function planRootPassword(
     return password.isUnreadable
       ? { isSettled: true, refusal: noPassword }
       : await planRequested(session, plan, password);
+
+  const refusal = await refuseWrongPassword(session, plan, password);
+  if (refusal) return { isSettled: true, refusal };
 
   const { rootPassword, milvusVersion } = session.built.resolved.deployment;
   if (rootPassword !== undefined && !hasFeature(milvusVersion, "rootPassword"))

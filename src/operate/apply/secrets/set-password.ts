@@ -3,8 +3,10 @@
 import { environmentName, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import { isLoginRejected, type Result, senderFor } from "../../cluster/inside/rest.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
+import { findPasswordSetting } from "../../cluster/root-password.ts";
 import { identityOf, isCoordinator, servesClients } from "../../cluster/system.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Session } from "../flow/session.ts";
@@ -32,8 +34,7 @@ export async function listFormerPasswords(
   const ofUser = [
     session.request.token?.match(/^root:(.+)/)?.[1],
     await session.installer.secrets.lastPassword?.read(),
-    (installed && resolvedOf(settingOf(installed, rootPasswordKey))) ??
-      (await readFromContainer(session)),
+    await readInstalledPassword(session, installed),
   ].flatMap((password) => password || []);
 
   hidePasswords(
@@ -43,15 +44,16 @@ export async function listFormerPasswords(
   return [...new Set([...ofUser, defaultPassword])];
 }
 
-/** A pod keeps the value that its Secret had when it started. */
-async function readFromContainer(session: Session): Promise<string | undefined> {
-  const { running, exec } = await (await openReader(session)).openContainers();
-  const coordinators = running.filter((container) => {
-    const identity = identityOf(container);
-    return identity.component === "standalone" || isCoordinator(identity);
-  });
+/** Returns the password that Milvus' container was given. A pod keeps the value that its Secret had when it started. */
+export async function readInstalledPassword(
+  session: Session,
+  installed: View | undefined,
+): Promise<string | undefined> {
+  const known = installed && resolvedOf(findPasswordSetting(installed));
+  if (known !== undefined) return known;
 
-  for (const coordinator of coordinators) {
+  const { running, exec } = await (await openReader(session)).openContainers();
+  for (const coordinator of running.filter(readsRootPassword)) {
     const { status, output } = await exec(coordinator, [
       "printenv",
       environmentName(rootPasswordKey),
@@ -59,6 +61,12 @@ async function readFromContainer(session: Session): Promise<string | undefined> 
     if (status === 0) return output.replace(/\n$/, "");
   }
   return undefined;
+}
+
+/** Returns whether this container has the role that sets the root password at the first start. */
+export function readsRootPassword(container: Container): boolean {
+  const identity = identityOf(container);
+  return identity.component === "standalone" || isCoordinator(identity);
 }
 
 /** Gives root the password `wanted`. Throws a `Failure` unless root has that one, or one of `former`. */

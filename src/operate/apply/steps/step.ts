@@ -78,7 +78,14 @@ interface ScriptStep {
 interface SecretStep {
   readonly action: "secret";
   readonly description: string;
+  /** It only copies a value that the cluster already has into this checkout. */
+  readonly isLocal?: true;
   run(): Promise<void>;
+}
+
+/** Returns whether any of the steps changes the cluster, and not just this checkout. */
+export function changesCluster(steps: readonly Step[]): boolean {
+  return steps.some((step) => !(step.action === "secret" && step.isLocal));
 }
 
 export function commandStep(command: Command, cwd?: string): CommandStep {

@@ -8,6 +8,15 @@ const memory = "standalone { memory 4Gi }";
 const login = "authorization on { root secret root }";
 const generated = "storage minio { credentials generated secret store }";
 const forbidden = "Error from server (Forbidden):";
+const generatedRoot = "authorization on { root generated secret root }";
+const beforePasswordSetting = program("compose", generatedRoot, { version: "2.3.22" });
+
+async function storeWrongPassword(world, target) {
+  const milvus = new Milvus(world, target);
+  await world.apply();
+  milvus.stored = "an-outdated-password";
+}
+
 const withOwnNames = program("compose", "authorization on { root generated secret root }", {
   block: "service-name standalone milvus; service-name etcd meta",
 });
@@ -54,6 +63,30 @@ export const prerequisiteExamples: readonly Example[] = [
     prepare(world) {
       world.docker.containers = [];
       world.clone(withOwnNames);
+    },
+  },
+  {
+    code: "wrong-root-password",
+    when: "a colleague has changed the password of a Milvus that can't set it at startup",
+    program: beforePasswordSetting,
+    prepare: (world) => storeWrongPassword(world, "compose"),
+  },
+  {
+    code: "wrong-root-password",
+    when: "the same, and the containers are stopped",
+    program: beforePasswordSetting,
+    async prepare(world) {
+      await storeWrongPassword(world, "compose");
+      for (const { State } of world.docker.containers) State.Status = "exited";
+    },
+  },
+  {
+    code: "wrong-root-password",
+    when: "the Secret was edited, and the next change restarts Milvus",
+    program: program("k8s", generatedRoot),
+    async prepare(world) {
+      await storeWrongPassword(world, "k8s");
+      world.edit(program("k8s", `${generatedRoot}; ${memory}`));
     },
   },
   {
