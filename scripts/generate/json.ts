@@ -138,6 +138,7 @@ const apply: Fields<Omit<ReportJson, "differences">> & { differences: string } =
     { code: "The [refusal's code](refusals.md).", reason: "The problem.", remedy: "What to do." },
   ],
   failure: "Why the run failed.",
+  revision: "The number of the revision that this run added to the history.",
 };
 
 const outcomes: Record<Outcome, string> = {

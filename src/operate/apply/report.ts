@@ -22,6 +22,8 @@ export interface Report {
   plan?: Plan;
   refusals: readonly Refusal[];
   failure?: string;
+  /** The number of the revision that this run has added. */
+  revision?: number | undefined;
 }
 
 /** Takes the secrets out of a text. It must see each text before that is escaped. */
@@ -51,6 +53,7 @@ function toReportJson(report: Report) {
     steps: plan?.refusals.length === 0 ? plan.steps.map((step) => printStep(step)) : [],
     refusals,
     failure,
+    revision: report.revision,
   };
 }
 

@@ -24,6 +24,7 @@ import { warnOfUndoneApply } from "./history.ts";
 import { checkLoadedReplicas, checkSecretsInUse, weighOutages } from "./outages.ts";
 import { recordEnd, recordStart, refreshRecord } from "./record.ts";
 import { refuseBuild } from "./refused-build.ts";
+import { recordOutcome, recordWorking } from "./revisions.ts";
 import { weighRoom } from "./room.ts";
 import {
   catchFailure,
@@ -50,6 +51,8 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   if (option !== undefined) {
     const { runProcedure } = await import("../procedures/procedure.ts");
     const outcome = await runProcedure(session, option);
+    // The lock of a procedure that has failed stays until that is finished, and so its revision is unfinished too.
+    if (outcome === "applied") await recordOutcome(session, "succeeded");
     if (outcome !== undefined) return outcome;
   }
 
@@ -160,7 +163,10 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
       printPasswordCommand(session);
     },
   });
-  return baseline ? await verifyResult(session, conclusion, baseline) : conclusion.outcome;
+  const outcome = baseline ? await verifyResult(session, conclusion, baseline) : conclusion.outcome;
+  if (!conclusion.isLate)
+    await recordOutcome(session, outcome === "applied" ? "succeeded" : "failed");
+  return outcome;
 }
 
 /** It still waits, because an earlier run may have been interrupted while it waited. */
@@ -177,8 +183,10 @@ async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
 
   const failure = await catchFailure(createRun(session).wait(false));
   await refreshRecord(session, plan, failure === undefined);
-  return (await conclude(session, { isUnchanged: true, failure, onSuccess: printPasswordCommand }))
-    .outcome;
+  const steps = { isUnchanged: true, failure, onSuccess: printPasswordCommand };
+  const { outcome } = await conclude(session, steps);
+  if (outcome === "unchanged") await recordWorking(session, plan);
+  return outcome;
 }
 
 function summarizePlan({ difference, fields, removed, refusals, steps }: Plan): unknown {

@@ -13,6 +13,7 @@ import type { Outcome } from "../report.ts";
 import { printStep } from "../steps/print.ts";
 import { createRun } from "./finding.ts";
 import { readDestruction, recordInstalled } from "./record.ts";
+import { endRevision } from "./revisions.ts";
 import {
   isAgreed,
   refuse,
@@ -92,6 +93,7 @@ async function remove(
       `Run \`milvusc ${command}\` again.`,
     ]);
   await requireNoOrphans(session);
+  await endRevision(session, "succeeded");
   return dataDeletions;
 }
 

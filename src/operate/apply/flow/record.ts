@@ -5,7 +5,7 @@ import { isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
-import { type Command, Failure } from "../../cluster/tools.ts";
+import { Failure } from "../../cluster/tools.ts";
 import {
   type Destruction,
   type Installed,
@@ -17,13 +17,14 @@ import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import { addUses, closeUses, mayTakeOver } from "../record/allows.ts";
-import type { DataRecord, Summary } from "../record/format.ts";
+import type { DataRecord, Holder, Summary } from "../record/format.ts";
 import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
 import { readCheckout } from "./history.ts";
+import { beginRevision, describeRun } from "./revisions.ts";
 import { catchFailure, type Session, withLock } from "./session.ts";
 
 /** Returns what is installed, together with what else is known of the data. */
@@ -65,8 +66,15 @@ function readOutputVersion(
     : undefined;
 }
 
-/** Records the program as what runs on the data. Call it before the first step, so that no kill can hide a start. */
-export async function recordStart(session: Session, plan: Plan): Promise<void> {
+/**
+ * Records the program as what runs on the data, and adds the run's revision. Call it before the first step, so that no
+ * kill can hide a start.
+ */
+export async function recordStart(
+  session: Session,
+  plan: Plan,
+  description = describeRun(session, plan),
+): Promise<void> {
   const { installer } = session;
   const record = describeStart(session, plan);
 
@@ -81,6 +89,7 @@ export async function recordStart(session: Session, plan: Plan): Promise<void> {
     owned: joinOwned(data, record.owned),
     orphanedCopies,
     applied: readCheckout(session),
+    revisions: await beginRevision(session, record.revisions ?? [], description),
   });
 }
 
@@ -153,21 +162,21 @@ export async function readDestruction(
       ...plan.kept,
       "milvusc's saved state (which Milvus version and settings last used the data)",
     ],
-    dataDeletions: addDeletion(plan.dataDeletions, holder.command),
+    dataDeletions: addDeletion(plan.dataDeletions, holder),
   };
 }
 
 /** The record goes with the command that deletes the volumes or PVCs, if there is one. */
-function addDeletion(steps: readonly Step[], command: Command): readonly Step[] {
+function addDeletion(steps: readonly Step[], { command, archive }: Holder): readonly Step[] {
   const [first, ...others] = steps;
   const isAlike =
     first?.action === "run" &&
     command.slice(0, -1).every((word, index) => word === first.command[index]);
-  if (!isAlike) return [...steps, commandStep(command)];
-  return [{ ...first, command: [...first.command, ...command.slice(-1)] }, ...others];
+  if (!isAlike) return [...steps, commandStep([...command, ...archive])];
+  return [{ ...first, command: [...first.command, ...command.slice(-1), ...archive] }, ...others];
 }
 
-/** Records what is installed, which need not be the program. `images` are those of Milvus' workloads. */
+/** Records a stop, and what is installed, which need not be the program. `images` are those of Milvus' workloads. */
 export async function recordInstalled(
   session: Session,
   data: OwnData,
@@ -192,9 +201,12 @@ export async function recordInstalled(
     newer?.version ??
     (history?.source === "record" ? cluster.milvus : chooseVersion(images, cluster, survey));
   const record = advanceRecord(previous, { ...cluster, milvus }, survey);
-  const next = { ...record, owned: joinOwned(data, record.owned) };
-  if (!isCurrent(survey.record, next))
-    await installer.records.write(next, history?.outdated ?? survey.moved);
+  const stop = { action: "stop", summary: "stop Milvus, and keep its data" } as const;
+  const revisions = await beginRevision(session, survey.revisions, stop);
+  await installer.records.write(
+    { ...record, owned: joinOwned(data, record.owned), revisions },
+    history?.outdated ?? survey.moved,
+  );
 }
 
 const unrecordedWarning =

@@ -18,6 +18,7 @@ import type { Project } from "../../cluster/docker/project.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { failureOf } from "../../cluster/tools.ts";
+import { readParts, selectParts, writeParts } from "./docker-archive.ts";
 import {
   type DataRecord,
   type DiskSummary,
@@ -66,7 +67,7 @@ export class ProjectRecords implements Records {
     const containers = ofProject.filter(isMilvus);
 
     const volume = records.findLast((other) => this.#isOwn(other) || this.#sharesData(other));
-    const holder = volume && this.#describe(volume);
+    const holder = volume && this.#describe(volume, names);
     const record = holder && this.#update(requireRecord(volume.Labels?.[contentLabel], holder));
     const owner = record?.checkout && { ...record.checkout, cluster: record.cluster.name };
     const isForeign = volume !== undefined && !this.#isOwn(volume);
@@ -76,6 +77,7 @@ export class ProjectRecords implements Records {
     const tasks = ofProject.map((raw) => containerOf(raw)).filter(isOwnerTask);
     return {
       ...withoutOutdated(record),
+      ...(isForeign && { revisions: [] }),
       holder,
       isForeign,
       moved,
@@ -134,29 +136,55 @@ export class ProjectRecords implements Records {
   }
 
   async write(record: DataRecord, outdated: readonly string[] = []): Promise<void> {
-    const { engine, name, built } = this.#project;
+    const isInUse = (move: Volume): boolean =>
+      listDisks(record.cluster).some(
+        ({ source }) => source === this.#readLocation(move) && !outdated.includes(source),
+      );
+    await this.#store(record, isInUse);
+  }
+
+  replace(record: DataRecord): Promise<void> {
+    return this.#store(record, () => false);
+  }
+
+  async readArchive(): ReturnType<Records["readArchive"]> {
+    return { packed: await readParts(this.#project.engine, this.#project.name) };
+  }
+
+  writeArchive(packed: string): Promise<void> {
+    return writeParts(this.#project.engine, this.#project.name, packed, this.#listOwnLabels());
+  }
+
+  /** Returns the options for the labels that the cluster file gives to all components. */
+  #listOwnLabels(): readonly string[] {
+    const { deployment } = this.#project.built.resolved;
+    return dockerLabelsOf(deployment)
+      .filter(({ components }) =>
+        deployment.components.every((component) => components.includes(component.name)),
+      )
+      .map(({ key, value }) => `--label=${key}=${value}`);
+  }
+
+  /** Also removes the notes of a migration for which `isObsolete` holds. */
+  async #store(record: DataRecord, isObsolete: (move: Volume) => boolean): Promise<void> {
+    const { engine, name } = this.#project;
     const { tools, program } = engine;
-    const { deployment } = built.resolved;
     const { records, moves } = await this.#readVolumes();
 
-    const forAll = dockerLabelsOf(deployment).filter(({ components }) =>
-      deployment.components.every((component) => components.includes(component.name)),
-    );
     const labels = [
-      ...forAll.map(({ key, value }) => [key, value]),
-      [recordLabel, name],
-      [contentLabel, printRecord(record)],
-    ].map(([key, value]) => `--label=${key}=${value}`);
+      ...this.#listOwnLabels(),
+      `--label=${recordLabel}=${name}`,
+      `--label=${contentLabel}=${printRecord(record)}`,
+    ];
     const volume = `${name}-milvusc-record-${Math.max(0, ...records.map(readNumber)) + 1}`;
     const create = [program, "volume", "create"];
     const ended = await tools.attempt([...create, ...labels, volume]);
     if (ended.status !== 0) throw failureOf([...create, volume], ended);
 
-    const isInUse = (move: Volume): boolean =>
-      listDisks(record.cluster).some(
-        ({ source }) => source === this.#readLocation(move) && !outdated.includes(source),
-      );
-    const replaced = [...records.filter((other) => this.#isOwn(other)), ...moves.filter(isInUse)];
+    const replaced = [
+      ...records.filter((other) => this.#isOwn(other)),
+      ...moves.filter(isObsolete),
+    ];
     if (replaced.length > 0)
       await tools.read([program, "volume", "rm", ...replaced.map(({ Name }) => Name)]);
   }
@@ -200,12 +228,13 @@ export class ProjectRecords implements Records {
       );
   }
 
-  #describe({ Name }: Volume): Holder {
+  #describe({ Name }: Volume, volumes: readonly string[]): Holder {
     const { program, tools } = this.#project.engine;
     const command = [program, "volume", "rm", Name];
     return {
       title: `Volume ${Name}`,
       command,
+      archive: selectParts(volumes, this.#project.name).map(({ name }) => name),
       deletion: printCommand(command, tools.environment.context),
     };
   }

@@ -93,9 +93,27 @@ const revision = z.object({
   hasUncommittedChanges: z.optional(z.boolean()),
 });
 
+const savedRevision = z.object({
+  /** It counts from 1, and is never used twice while the saved state exists. */
+  number: z.number(),
+  ...revision.shape,
+  /** The release of milvusc that ran. */
+  milvusc: z.string(),
+  /** `revert` has undone a failed change automatically. `rollback` has restored a copy of the data. */
+  action: z.enum(["apply", "revert", "stop", "upgrade", "rollback", "migration", "password"]),
+  /** `unfinished`: the run is still going, was interrupted, or gave up waiting while Milvus made progress. */
+  outcome: z.enum(["unfinished", "succeeded", "failed"]),
+  /** One line, with no value that could be a secret. */
+  summary: z.string(),
+  /** The revision whose files a revert or `--revision` has applied again. The commit is that revision's too. */
+  restores: z.optional(z.number()),
+  /** The revision to revert to if this one fails. A run that continues this one reverts to it too. */
+  fallback: z.optional(z.number()),
+});
+
 const record = z.object({
   format: z.literal(recordFormat),
-  /** Set by a script that has moved the data without `apply`. Only `allows` still holds. */
+  /** Set by a script that has moved the data without `apply`. Only `allows` and `revisions` still hold. */
   isOutdated: z.optional(z.boolean()),
   /** Set by `backup.sh restore`. The containers that it has created fit the data, although they have not started. */
   isRestored: z.optional(z.boolean()),
@@ -121,6 +139,8 @@ const record = z.object({
   /** The last `apply` that began to change the cluster, and the last one whose workloads became ready. */
   applied: z.optional(revision),
   succeeded: z.optional(revision),
+  /** The last runs that changed the cluster, oldest first. archive.ts has their files. Added in 0.20. */
+  revisions: z.optional(z.array(savedRevision)),
   /** The release of milvusc that wrote the record. An older one would drop the fields that it does not know. */
   writtenBy: optionalText,
 });
@@ -133,6 +153,7 @@ export type ClaimSummary = z.infer<typeof claim>;
 export type WorkloadSummary = z.infer<typeof workload>;
 export type UsedAllow = z.infer<typeof usedAllow>;
 export type Revision = z.infer<typeof revision>;
+export type SavedRevision = z.infer<typeof savedRevision>;
 export type Checkout = z.infer<typeof checkout>;
 
 /** Returns the text that is stored. The schema orders the fields, so equal records have equal texts. */
@@ -173,5 +194,7 @@ export interface Holder {
   readonly title: string;
   /** The command that deletes it, and the same as the user pastes it. */
   readonly command: Command;
+  /** What that command must also name to delete the files of the revisions. */
+  readonly archive: readonly string[];
   readonly deletion: string;
 }

@@ -1,4 +1,7 @@
-/** Keeps the record in a ConfigMap. No workload names it, and neither Helm nor the operator knows it. */
+/**
+ * Keeps the record in a ConfigMap, and the files of the revisions in a Secret, because they can contain passwords. No
+ * workload names either, and neither Helm nor the operator knows them.
+ */
 import * as z from "zod/mini";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
@@ -24,6 +27,7 @@ const labelledKinds = "pods,services,serviceaccounts,networkpolicies.networking.
 export class NamespaceRecords implements Records {
   readonly #namespace: Namespace;
   readonly #object: KubeObject;
+  readonly #archive: KubeObject;
 
   constructor(namespace: Namespace) {
     const { instance } = namespace;
@@ -32,6 +36,11 @@ export class NamespaceRecords implements Records {
       apiVersion: "v1",
       kind: "ConfigMap",
       metadata: { name: `milvusc-record-${instance}`, labels: { "milvusc/record": instance } },
+    });
+    this.#archive = namespace.withLabels({
+      apiVersion: "v1",
+      kind: "Secret",
+      metadata: { name: `milvusc-revisions-${instance}`, labels: { "milvusc/record": instance } },
     });
   }
 
@@ -48,6 +57,9 @@ export class NamespaceRecords implements Records {
     const holder = stored && {
       title: titleOf(stored),
       command,
+      archive: parseRecord(stored.data?.record)?.revisions?.some(({ action }) => action !== "stop")
+        ? [`secret/${this.#archive.metadata.name}`]
+        : [],
       deletion: namespace.advice(command),
     };
     return {
@@ -77,6 +89,23 @@ export class NamespaceRecords implements Records {
     const namespace = this.#namespace;
     const input = JSON.stringify({ ...this.#object, data: { record: printRecord(record) } });
     await namespace.tools.read(namespace.kubectl("apply", "-f", "-"), { input });
+  }
+
+  replace(record: DataRecord): Promise<void> {
+    return this.write(record);
+  }
+
+  async readArchive(): ReturnType<Records["readArchive"]> {
+    const { objects, forbidden } = await this.#namespace.tryFind([this.#archive]);
+    return forbidden.length > 0 ? undefined : { packed: objects[0]?.data?.revisions };
+  }
+
+  /** A client-side apply would copy the content into an annotation, which `kubectl describe` prints. */
+  async writeArchive(packed: string): Promise<void> {
+    const namespace = this.#namespace;
+    const input = JSON.stringify({ ...this.#archive, data: { revisions: packed } });
+    const command = namespace.kubectl("apply", "--server-side", "--force-conflicts", "-f", "-");
+    await namespace.tools.read(command, { input });
   }
 }
 

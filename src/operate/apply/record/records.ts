@@ -1,7 +1,15 @@
 /** Defines `Records`: how a platform keeps the record, and what it has of a cluster's data. */
 
 import type { Refusal } from "../codes/index.ts";
-import type { Checkout, DataRecord, DiskSummary, Holder, Summary, UsedAllow } from "./format.ts";
+import type {
+  Checkout,
+  DataRecord,
+  DiskSummary,
+  Holder,
+  SavedRevision,
+  Summary,
+  UsedAllow,
+} from "./format.ts";
 
 export interface Records {
   survey(): Promise<Survey>;
@@ -12,6 +20,12 @@ export interface Records {
    * The caller holds the lock.
    */
   write(record: DataRecord, outdated?: readonly string[]): Promise<void>;
+  /** Stores a changed copy of what `read` has returned, and touches nothing else. The caller holds the lock. */
+  replace(record: DataRecord): Promise<void>;
+  /** Returns the files of the revisions, as archive.ts packs them. Undefined if the user may not read them. */
+  readArchive(): Promise<{ readonly packed: string | undefined } | undefined>;
+  /** The caller holds the lock. */
+  writeArchive(packed: string): Promise<void>;
 }
 
 export interface Survey {
@@ -19,6 +33,8 @@ export interface Survey {
   readonly record: DataRecord | undefined;
   /** What remains of a record that a script has outdated. */
   readonly formerAllows?: readonly UsedAllow[];
+  /** The cluster's history, oldest first. It outlasts a migration, and the deletion of the data. */
+  readonly revisions: readonly SavedRevision[];
   readonly holder: Holder | undefined;
   /** Set if it is the record of another project, which has run on the same data since. */
   readonly isForeign?: boolean;
@@ -67,8 +83,11 @@ export interface Location {
 /** Returns what still holds of a stored record. */
 export function withoutOutdated(
   record: DataRecord | undefined,
-): Pick<Survey, "record" | "formerAllows"> {
-  return record?.isOutdated ? { record: undefined, formerAllows: record.allows } : { record };
+): Pick<Survey, "record" | "formerAllows" | "revisions"> {
+  const revisions = record?.revisions ?? [];
+  return record?.isOutdated
+    ? { record: undefined, formerAllows: record.allows, revisions }
+    : { record, revisions };
 }
 
 /** Returns the disks that outlast their containers. */

@@ -38,6 +38,7 @@ export function advanceRecord(
     checkout: checkout && { ...checkout, marks: [...marks].slice(0, mostMarks) },
     applied: survey.record?.applied,
     succeeded: survey.record?.succeeded,
+    revisions: survey.revisions.length > 0 ? [...survey.revisions] : undefined,
   };
 }
 
