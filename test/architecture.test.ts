@@ -153,7 +153,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit/scripts",
       "src/operate/platforms/index.ts",
     ],
-    packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
+    packages: ["zod/mini"],
   },
   "src/review/import": {
     modules: [
@@ -634,7 +634,6 @@ const gates: Readonly<Record<string, readonly string[]>> = {
     // Facts about the machine, and our own files.
     "src/base/host/machine.ts",
     "src/base/host/programs.ts",
-    "src/base/host/script.ts",
     "src/base/host/stack.ts",
     "src/base/host/user.ts",
     "src/cli/start.ts",
@@ -665,8 +664,6 @@ test("only src/operate/cluster calls Docker, Podman, kubectl or Helm, or points 
   ).toEqual([]);
   expect(usersOf(/\bnew (?:Tools|Engine|Namespace)\(/)).toEqual([]);
   expect(usersOf(/\b(?:runProgram|startProgram)\(/)).toEqual([]);
-  // The scripts of upgrades and migrations call the tools themselves.
-  expect(usersOf(/\.startScript\(/)).toEqual(["src/operate/apply/procedures/script-run.ts"]);
 });
 
 test("`apply` imports none of the doctor's collectors, and the cluster model imports neither of them", () => {

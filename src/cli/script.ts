@@ -3,12 +3,15 @@
 import { type Host, HostError, type Terminal } from "../base/host/host.ts";
 import { pathWord } from "../base/text/shell.ts";
 import { produce } from "../compiler/emit/produce.ts";
-import { readStamp } from "../compiler/emit/stamp.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
+import { isKubernetes } from "../compiler/model/queries.ts";
 import { version } from "../index.ts";
-import { renderScript } from "../operate/scripts/scripts.ts";
+import { hashOfFiles } from "../operate/scripts/launch.ts";
+import { renderMoveScript, type ScriptedMove } from "../operate/scripts/launchers.ts";
+import { renderScript } from "../operate/scripts/switch/script.ts";
 import type { Difference } from "../review/changes/difference.ts";
-import { type ClusterMove, joinMoves } from "../review/changes/procedures/joined.ts";
+import type { TargetEntry } from "../review/changes/platform.ts";
+import { mainFileHash } from "../review/changes/procedures/compose-variables.ts";
 import {
   reasonToKeep,
   type Script,
@@ -42,7 +45,7 @@ export function withShownMove(call: Call, difference: Difference): Difference {
 
   // On Kubernetes, two plain commands write and run the script.
   const ofScript =
-    script.platforms.includes("kubernetes") && !call.has("script")
+    isKubernetes(difference.target) && !call.has("script")
       ? ["Generate the migration script, review it, and then run it:", ...commands]
       : [scriptAdvice(call, "move.sh")];
 
@@ -50,7 +53,7 @@ export function withShownMove(call: Call, difference: Difference): Difference {
     worksWithApply && resolved && !call.has("script") && !call.operands.includes("-");
   const remedy = offersApply
     ? [
-        `To migrate, run: ${moveCommand(call, resolved, difference.target, script.out)}`,
+        `To migrate, run: ${moveCommand(call, resolved, difference.target, script.rebuild.out)}`,
         "If you deploy with GitOps, use a script instead: see `milvusc explain scripts`.",
       ]
     : ofScript;
@@ -126,21 +129,41 @@ export async function writeMoves(call: Call, compared: readonly Difference[]): P
       "--script cannot be used with standard input, because the script needs to build the cluster file again",
       "Save the cluster file first.",
     );
-  const change = scriptFile(call, file, joinMoves(moves));
+  const change = {
+    path: file,
+    before: checkScriptFile(call),
+    after: renderMoveScript(moves, locateScript(call.host, file)),
+  };
   writeAll(call.host, [change]);
   return writtenLine(change);
 }
 
-async function moveFor(host: Host, difference: Difference): Promise<ClusterMove | undefined> {
-  const { cluster, after, procedure } = difference;
+async function moveFor(host: Host, difference: Difference): Promise<ScriptedMove | undefined> {
+  const { cluster, target, after, procedure } = difference;
   const { script, summary = [] } = procedure ?? {};
   if (script === undefined || after?.resolved === undefined) return undefined;
-  const files = produce(after.resolved, await after.entry.load(), {
-    toolVersion: version,
-    sourceOf: (one) => sourceFrom(host, script.out, one),
-  });
-  const hashes = files.flatMap(({ text }) => readStamp(text)?.hash ?? []);
-  return { cluster, summary, script, hashes };
+
+  const { rebuild, comparison } = script;
+  const change = {
+    kind: "move",
+    cluster,
+    target,
+    hash: await hashOfOutput(host, after.resolved, after.entry, rebuild.out),
+    oldFolder: comparison.before.folder,
+    oldHash: mainFileHash(comparison.before),
+  } as const;
+  return { change, rebuild, summary, folder: comparison.after.folder };
+}
+
+/** Returns the hash by which a script knows whether the cluster file still builds the same files. */
+export async function hashOfOutput(
+  host: Host,
+  cluster: Resolved,
+  target: TargetEntry,
+  out: string,
+): Promise<string> {
+  const sourceOf = (one: Resolved): string => sourceFrom(host, out, one);
+  return hashOfFiles(produce(cluster, await target.load(), { toolVersion: version, sourceOf }));
 }
 
 /** Throws unless the file of `--script` may be written. Returns the script that it holds already, if any. */

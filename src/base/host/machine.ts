@@ -7,7 +7,6 @@ import { PassThrough, type Readable, type Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ToolWatcher } from "./host.ts";
 import { startProgram } from "./programs.ts";
-import { startScript } from "./script.ts";
 
 export interface Limits {
   readonly seconds: number;
@@ -34,7 +33,7 @@ export interface Limits {
 /** Gets whole lines of one stream, many at a time. It returns false to end the program. */
 export type TextReader = (text: string, stream: "stdout" | "stderr") => boolean;
 
-/** Each tool and script gets these. Preferences in kuberc would make `delete` ask, and `apply` merge in another way. */
+/** Each tool gets these. Preferences in kuberc would make `delete` ask, and `apply` merge in another way. */
 const toolVariables = { KUBERC: "off" } as const;
 
 export interface Ended {
@@ -64,7 +63,6 @@ export interface Machine {
     signal: AbortSignal,
     onBytes: (count: number) => void,
   ): Promise<readonly Ended[]>;
-  readonly startScript: typeof startScript;
   /** The flags of an x86 processor. */
   flags(): readonly string[] | undefined;
   pageSize(): number | undefined;
@@ -106,14 +104,6 @@ export function createMachine(searched: string, watcher?: ToolWatcher): Machine 
     pipe: (commands, signal, onBytes) => {
       for (const [program = ""] of commands) watcher?.beforeStart(program);
       return pipe(commands, searched, signal, onBytes);
-    },
-    startScript: (text, words, folder, variables) => {
-      const script = startScript(text, words, folder, { ...toolVariables, ...variables });
-      const status = script.status.then((code) => {
-        if (code !== 0) watcher?.recordFailure();
-        return code;
-      });
-      return { ...script, status };
     },
     flags: () => /^flags\s*: (.*)/m.exec(read("/proc/cpuinfo") ?? "")?.[1]?.split(" "),
     pageSize: () =>

@@ -14,6 +14,8 @@ export interface User {
   readonly interruption: AbortSignal;
   /** Reads one line. It is empty after Ctrl-C or Ctrl-D. */
   answer(): Promise<string>;
+  /** Waits for a line, also from a pipe. It returns false if the input ends first. */
+  awaitEnter(): Promise<boolean>;
   /** Whether a process of this computer is alive. */
   isRunning(processId: number): boolean;
   /** When a process began, as `process_start` in docker/lock.sh prints it. Undefined if that is unknown. */
@@ -30,7 +32,8 @@ export function createUser(): User {
     processId: process.pid,
     canAnswer: isatty(0),
     interruption: controller.signal,
-    answer: () => readLine(controller.signal),
+    answer: async () => (await readLine(controller.signal)) ?? "",
+    awaitEnter: async () => (await readLine(controller.signal)) !== undefined,
     isRunning,
     startOf,
   };
@@ -45,10 +48,10 @@ function userName(): string {
   }
 }
 
-function readLine(signal: AbortSignal): Promise<string> {
+function readLine(signal: AbortSignal): Promise<string | undefined> {
   const lines = createInterface({ input: process.stdin, terminal: false, signal });
-  return new Promise<string>((resolve) => {
-    lines.once("line", resolve).once("close", () => resolve(""));
+  return new Promise<string | undefined>((resolve) => {
+    lines.once("line", resolve).once("close", () => resolve(undefined));
   }).finally(() => lines.close());
 }
 

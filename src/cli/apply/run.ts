@@ -9,6 +9,7 @@ import { stopCluster } from "../../operate/apply/flow/destroy.ts";
 import { createDoctor } from "../../operate/apply/flow/doctor.ts";
 import type { Session } from "../../operate/apply/flow/session.ts";
 import { openInstaller } from "../../operate/apply/installers.ts";
+import { readLaunch } from "../../operate/apply/procedures/launch.ts";
 import {
   type Outcome,
   type Report,
@@ -17,12 +18,14 @@ import {
 } from "../../operate/apply/report.ts";
 import { Failure, Interruption } from "../../operate/cluster/tools.ts";
 import { watchCalls } from "../../operate/cluster/waiting.ts";
+import type { Launch } from "../../operate/scripts/launch.ts";
 import { planCompiled } from "../build/folders.ts";
 import { type Call, exitCodeOf, retyped, workspaceOf } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
 import { compileCluster, selectionOf } from "./compile.ts";
 import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
+import { planLaunch, withLaunch } from "./launch.ts";
 import { openPlanned, withRecoveredVariables } from "./open.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, createBuilder, readRequest } from "./request.ts";
@@ -40,8 +43,10 @@ const verdicts: Readonly<Record<Exclude<Outcome, "interrupted">, Verdict["outcom
 export async function applyProgram(call: Call, machine: Machine, user: User): Promise<number> {
   // A missing variable must end the run now, and not when the doctor needs it.
   tokenOf(call);
-  chooseProcedure(call);
-  return await runSession(call, { machine, user }, applyCluster);
+  const launch = readLaunch(call.host);
+  const whole = launch ? withLaunch(call, launch) : call;
+  chooseProcedure(whole);
+  return await runSession(whole, { machine, user }, applyCluster, launch);
 }
 
 /** Returns the exit code of `milvusc destroy`. */
@@ -59,6 +64,7 @@ async function runSession(
   typed: Call,
   computer: Computer,
   work: (session: Session) => Promise<Outcome>,
+  launch?: Launch,
 ): Promise<number> {
   const given = await withPrograms(typed, { isLive: true });
   const format = given.value("format") ?? "pretty";
@@ -67,8 +73,13 @@ async function runSession(
 
   try {
     // `destroy` installs nothing, and a rollback is meant to change the version that the earlier files have.
-    const checksPins = work === applyCluster && !given.has("rollback");
-    const opened = await openSession(typed, given, computer, { output, report, checksPins });
+    const checksPins = work === applyCluster && !given.has("rollback") && launch?.step !== "back";
+    const opened = await openSession(typed, given, computer, {
+      output,
+      report,
+      checksPins,
+      launch,
+    });
     if (opened === undefined) report.failure = "the cluster file couldn't be built";
     else {
       const { call, session } = opened;
@@ -98,26 +109,35 @@ async function runSession(
   return exitCodeOf({ outcome: verdicts[report.outcome] });
 }
 
+interface Opening {
+  readonly output: Output;
+  readonly report: Report;
+  readonly checksPins: boolean;
+  readonly launch: Launch | undefined;
+}
+
 /** `given` is `typed` with its cluster files. Returns undefined after an error, which has then been printed. */
 async function openSession(
   typed: Call,
   given: Call,
   { machine, user }: Computer,
-  { output, report, checksPins }: { output: Output; report: Report; checksPins: boolean },
+  { output, report, checksPins, launch }: Opening,
 ): Promise<{ readonly call: Call; readonly session: Session } | undefined> {
   const calls = watchCalls(machine, user.interruption, (text) => output.error(text));
-  const environment = readEnvironment(given, { machine: calls.machine, user }, output);
+  const settings = readEnvironment(given, { machine: calls.machine, user }, output);
+  const environment = launch ? { ...settings, actsForOwner: true } : settings;
   const program = await compileCluster(given);
   if (program === undefined) return undefined;
 
   const { call, compiled } = program;
-  const planned = await planCompiled(call, compiled, checksPins);
+  const build = await planCompiled(call, compiled, checksPins);
+  const planned = build && launch ? await planLaunch(build, launch) : build;
   const opened = planned && (await openPlanned(call, planned, environment, output));
   if (opened === undefined) return undefined;
 
   const selection = selectionOf(typed, call, opened.built.folder);
   output.selection = selection;
-  const request = readRequest(typed, selection);
+  const request = { ...readRequest(typed, selection), launch };
   const whole = await withRecoveredVariables(call, opened, output);
   const session: Session = {
     ...whole,

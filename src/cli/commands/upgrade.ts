@@ -72,7 +72,7 @@ export const upgrade: Command = {
       "backup.",
     "The plan starts from the version in FILE, which must be the version that is running now. If you don't " +
       "need a printed plan, change the version and run `milvusc apply --upgrade copy`, which runs the same " +
-      "script.",
+      "steps.",
   ],
   operands: { least: 0, most: 1, choices: "files", what: "FILE" },
   options: [
@@ -109,11 +109,17 @@ export const upgrade: Command = {
   run: async (call) => printUpgrade(await withOneProgram(call)),
 };
 
-async function writeScript(call: Call, plan: Plan): Promise<number> {
-  const { checkScriptFile, locateScript, writtenLine } = await import("../script.ts");
-  const { renderUpgradeScript } = await import("../../operate/scripts/scripts.ts");
+async function writeScript(
+  call: Call,
+  { job }: Plan,
+  cluster: Resolved,
+  target: TargetEntry,
+): Promise<number> {
+  const { checkScriptFile, hashOfOutput, locateScript, writtenLine } = await import("../script.ts");
+  const { renderUpgradeScript } = await import("../../operate/scripts/launchers.ts");
   const path = call.value("script") ?? scriptName;
-  const script = renderUpgradeScript(plan.job, locateScript(call.host, path));
+  const hash = await hashOfOutput(call.host, cluster, target, job.rebuild.out);
+  const script = renderUpgradeScript(job, hash, locateScript(call.host, path));
 
   const change = { path, before: checkScriptFile(call), after: script };
   writeAll(call.host, [change]);
@@ -173,7 +179,7 @@ async function printUpgrade(typed: Call): Promise<number> {
           },
         );
   if ("reason" in plan) return await refuse(call, plan);
-  return call.has("script") ? await writeScript(call, plan) : print(call, plan);
+  return call.has("script") ? await writeScript(call, plan, cluster, target) : print(call, plan);
 }
 
 /** The script replaces the files without comparing them, so it would bring in new defaults unasked. */

@@ -28,6 +28,8 @@ export interface Environment {
   readonly context: string | undefined;
   /** False with `--no-prune`: what has left the program then stays. */
   readonly prunes: boolean;
+  /** Set under upgrade.sh and move.sh, which may change what Argo CD, Flux or a parent chart has installed. */
+  readonly actsForOwner?: boolean;
   /** The limit for a command that changes something, and for the wait. */
   readonly seconds: number;
   /** Gets what a changing command prints. */

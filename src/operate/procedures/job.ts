@@ -49,6 +49,8 @@ export interface Job {
   checkLock(): Promise<void>;
   /** Removes this run's helpers and trials, and releases the lock. It's also called after `open` has thrown. */
   close(hasFailed: boolean): Promise<void>;
+  /** After a failure: false if the job has gone too far to be abandoned, so that nobody is advised to. */
+  canGoBack?(): boolean;
 }
 
 export interface Stage {

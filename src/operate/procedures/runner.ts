@@ -11,6 +11,7 @@ export class Runner {
   readonly #environment: Environment;
   readonly #output: Printer;
   readonly #began: number;
+  #job: Job | undefined;
   #step = "";
   #amount = "";
   #printedAt = 0;
@@ -22,6 +23,7 @@ export class Runner {
   }
 
   async run(job: Job): Promise<void> {
+    this.#job = job;
     let hasFailed = true;
     try {
       const stages = await job.open();
@@ -39,6 +41,11 @@ export class Runner {
     } finally {
       await job.close(hasFailed);
     }
+  }
+
+  /** Throws if the running job has lost its lock. */
+  async checkLock(): Promise<void> {
+    await this.#job?.checkLock();
   }
 
   showAmount(amount: string): void {

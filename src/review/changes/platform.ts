@@ -187,7 +187,7 @@ export interface Upgrading {
   prerequisite?(upgrade: Upgrade): string;
   /** A setting of the `target` block that the upgrade to another release series needs. */
   setting?(upgrade: Upgrade, before: Deployment): { text: string; why: string } | undefined;
-  readonly commands: UpgradeCommands;
+  readonly commands?: UpgradeCommands;
 }
 
 /** Sentences that name all that a step stops or deletes. */

@@ -3,7 +3,7 @@
  * data, removing a cluster, upgrading and switching to an imported program all consist of steps.
  */
 import type { Comparison } from "./pair.ts";
-import type { Commands } from "./shell.ts";
+import type { Commands, Rebuild } from "./shell.ts";
 
 export interface Step {
   /** A heading, or the sentences that introduce the commands. */
@@ -15,10 +15,10 @@ export interface Step {
   readonly commands: Commands;
   /** What the commands do. It is shown if the commands go into a script. Indented lines are a list. */
   readonly summary?: readonly string[];
-  /** Set if the commands make a whole move, so that `--script` can write them into a file. */
+  /** Set if milvusc can make the whole move, so that `--script` can write a script for it. */
   readonly script?: MoveScript;
-  /** The two sides of that move. */
-  readonly comparison?: Comparison;
+  /** Set for the switch after an import, if its script takes the project's lock. */
+  readonly lockedSwitch?: LockedSwitch;
   /** Whether `milvusc apply --move` can run that script. */
   readonly worksWithApply?: boolean;
   /** It names an edit of the program, after which a script can make the move. */
@@ -39,20 +39,20 @@ export interface Step {
 export type ScriptPlatform = "compose" | "kubernetes";
 
 export interface MoveScript {
-  /** The output folder of the build that the commands run. */
-  readonly out: string;
-  /** Describes the cluster to the library, before `commands` and before `back`. */
+  readonly comparison: Comparison;
+  /** The build that writes the new files. */
+  readonly rebuild: Rebuild;
+  readonly out?: string;
   readonly variables?: Commands;
-  /**
-   * The body of the script. It may run much later, so it stops if the program no longer builds the same files. `hash`
-   * is the hash of the new main file, and `all` has those of all new files. If `$verb` is `check`, the commands end
-   * after their checks.
-   */
-  commands(hash: string, all: readonly string[]): Commands;
-  /** The commands that give up an unfinished move. */
+  commands?(hash: string, all: readonly string[]): Commands;
+  readonly back?: Commands;
+  readonly platforms?: readonly ScriptPlatform[];
+}
+
+/** These commands call the functions of src/operate/scripts/switch/switch.sh. */
+export interface LockedSwitch {
+  readonly commands: Commands;
   readonly back: Commands;
-  /** Those whose library of shell functions the commands call. */
-  readonly platforms: readonly ScriptPlatform[];
 }
 
 /** Whether the step has only instructions. They are stored as comments, so that `commands` is always valid shell. */

@@ -68,12 +68,12 @@ export function switchScript(handover: Step, folder: string): Script {
     summary: [...summary, ...(afterwards ? ["", "Afterwards:", ...afterwards] : [])],
     commands: inFolder(folder, commands),
   });
-  const { script, back } = handover;
+  const { lockedSwitch: script, back } = handover;
   if (script && back)
     return {
-      parts: [{ ...part("switch", handover), commands: script.commands("", []) }],
+      parts: [{ ...part("switch", handover), commands: script.commands }],
       back: { ...part("go_back", back), commands: script.back },
-      platforms: script.platforms,
+      isLocked: true,
     };
   return {
     parts: [part("switch", handover)],

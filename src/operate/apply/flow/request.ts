@@ -8,6 +8,7 @@ import type { Limit } from "../../../review/changes/kind.ts";
 import type { Selection } from "../../cluster/advice.ts";
 import type { Failure } from "../../cluster/tools.ts";
 import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
+import type { Launch } from "../../scripts/launch.ts";
 import type { Progress, Refusal } from "../installer.ts";
 
 /** A procedure has the name of the option that asks for it. */
@@ -16,6 +17,8 @@ export type ProcedureOption =
 
 export interface Request {
   readonly procedure: ProcedureOption | undefined;
+  /** Set if upgrade.sh or move.sh has started this run. */
+  readonly launch?: Launch | undefined;
   readonly isDryRun: boolean;
   /** Set by `--yes`. */
   readonly isApproved: boolean;

@@ -31,17 +31,15 @@ export interface Procedure {
   readonly steps: readonly string[];
   /** What the steps delete. */
   readonly deleted?: readonly string[];
-  /** What only the user can do while the script waits. */
+  /** What only the user can do while the job waits. */
   readonly manualTask?: string | undefined;
   /** The codes of the changes that it takes care of. Undefined if it does not apply the program. */
   readonly settles?: readonly string[];
-  /** Set if the script needs the program's files in the output folder. */
-  readonly writesFilesFirst?: boolean;
+  /** The files that the cluster must match, unless the plan shows the user what will be undone. */
+  readonly hotfixesAgainst?: "cluster file" | "earlier files";
   /** Set if it takes as long as the roles need to hand over their work. */
   readonly isRolling?: boolean;
   readonly task: Task;
-  readonly script: string;
-  readonly words: readonly string[];
   /** What the user can do after it has ended well, and after it has stopped halfway. */
   readonly afterwards: readonly string[];
   readonly wayBack: readonly string[];
@@ -75,7 +73,7 @@ export async function readSettledPlan(session: Session, codes: readonly string[]
   const { installed, plan: plain } = await readWholePlan(session);
   const plan = settlePlan(plain, installed.refusals, codes);
 
-  // The script takes the stores from the program, so it would copy or restore the wrong ones.
+  // The job takes the stores from the program, so it would copy or restore the wrong ones.
   const leavesData = plan.difference.changes.some(
     ({ rank, allowed }) => rank === "data" && allowed !== undefined,
   );

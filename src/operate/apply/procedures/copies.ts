@@ -2,10 +2,8 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Rolling } from "../../../review/changes/platform.ts";
-import { createCopyingJob } from "../../scripts/upgrade/job.ts";
 import { externalStores } from "../../scripts/upgrade/notes.ts";
-import { createRollingJob } from "../../scripts/upgrade/rolling-job.ts";
+import type { Refusal } from "../installer.ts";
 import {
   applyCommand,
   type Decision,
@@ -16,14 +14,12 @@ import {
   toRun,
 } from "./cluster.ts";
 import { chooseRollback, refuseStopped, settledCodes } from "./decisions.ts";
-import { createDeletionJob, withInstalledRoles } from "./jobs.ts";
-import { renderJob } from "./script-run.ts";
+import { withInstalledRoles } from "./installed-roles.ts";
 import { type Copy, describeCopy, describeStorage } from "./state.ts";
-import { compileProgram } from "./versions.ts";
 
 /** Returns the way back to the version that the program has again. */
 export async function decideRollback(cluster: ProcedureSession): Promise<Decision> {
-  const { emitted, state, copies, built, reader } = cluster;
+  const { emitted, state, copies, built } = cluster;
   const version = built.resolved.deployment.milvusVersion;
   const choice = chooseRollback(state, copies, version);
   if (choice.kind === "refuse" || choice.kind === "skip") return choice;
@@ -32,24 +28,28 @@ export async function decideRollback(cluster: ProcedureSession): Promise<Decisio
 
   const newer = state.roles.find((role) => role.version !== undefined && role.version !== version);
   const installed = withInstalledRoles(emitted.running, newer?.version ?? version, state.roles);
-  const { rolling } = emitted.platform;
-  if (rolling && state.lock?.job === "rolling upgrade" && choice.kind === "cancel")
-    return toRun(await cancelRolling(cluster, rolling, installed));
+  if (state.lock?.job === "rolling upgrade" && choice.kind === "cancel")
+    return toRun(cancelRolling(cluster, installed));
 
   const running = withInstalledRoles(emitted.running, version, []);
   const context = { ...emitted, running, later: [installed] };
-  const script = renderJob(createCopyingJob(context));
   const task = { ...context, kind: "upgrade", from: version } as const;
   if (choice.kind === "cancel")
-    return toRun({ ...cancelCopy(cluster, script), task: { ...task, verbs: ["cancel"] } });
+    return toRun({ ...cancelCopy(cluster), task: { ...task, verbs: ["cancel"] } });
 
-  const differences = (await reader.compareDisks?.(choice.copy)) ?? [];
-  if (differences.length === 0)
-    return toRun({
-      ...restoreCopy(cluster, choice.copy, script),
-      task: { ...task, verbs: ["rollback"], copy: choice.copy },
-    });
-  return toRefuse({
+  const { copy } = choice;
+  const refusal = await refuseOtherDisks(cluster, copy);
+  if (refusal) return toRefuse(refusal);
+  return toRun({ ...restoreCopy(cluster, copy), task: { ...task, verbs: ["rollback"], copy } });
+}
+
+export async function refuseOtherDisks(
+  { reader }: ProcedureSession,
+  copy: Copy,
+): Promise<Refusal | undefined> {
+  const differences = (await reader.compareDisks?.(copy)) ?? [];
+  if (differences.length === 0) return undefined;
+  return {
     code: "edit-not-undone",
     reason:
       "a rollback restores the PVCs as they were, but the cluster file has different disk settings",
@@ -57,14 +57,10 @@ export async function decideRollback(cluster: ProcedureSession): Promise<Decisio
       "Set `disk` and `storage-class` back to their old values, then run `milvusc apply --rollback`:",
       ...differences.map((difference) => `  ${difference}`),
     ],
-  });
+  };
 }
 
-function restoreCopy(
-  cluster: ProcedureSession,
-  copy: Copy,
-  script: string,
-): Omit<Procedure, "task"> {
+function restoreCopy(cluster: ProcedureSession, copy: Copy): Omit<Procedure, "task"> {
   const loss = `Everything written since ${describeCopyTime(cluster, copy)} will be lost.`;
   const external = externalStores(cluster.emitted.running);
   const manualTask =
@@ -88,8 +84,6 @@ function restoreCopy(
     ],
     manualTask,
     settles: settledCodes.rollback,
-    script,
-    words: ["rollback"],
     afterwards: [
       "The rollback copy can't be used again. To free its disk space, run " +
         `\`${applyCommand(cluster, "--delete-copy")}\`.`,
@@ -98,10 +92,7 @@ function restoreCopy(
   };
 }
 
-function cancelCopy(
-  { built, installer }: ProcedureSession,
-  script: string,
-): Omit<Procedure, "task"> {
+function cancelCopy({ built, installer }: ProcedureSession): Omit<Procedure, "task"> {
   const version = built.resolved.deployment.milvusVersion;
   return {
     name: "rollback",
@@ -110,23 +101,13 @@ function cancelCopy(
     notes: ["The upgrade hasn't changed the data yet, so nothing needs to be restored."],
     steps: [`write the generated files, start Milvus ${version}, and count the rows`],
     settles: settledCodes.rollback,
-    script,
-    words: ["cancel"],
     afterwards: [],
     wayBack: [],
   };
 }
 
-async function cancelRolling(
-  cluster: ProcedureSession,
-  rolling: Rolling,
-  view: View,
-): Promise<Procedure> {
-  const program = await compileProgram(cluster);
-  const before = program.current;
-  const version = before.resolved.deployment.milvusVersion;
-  const context = { ...cluster.emitted, ...program, rolling, before, after: { ...before, view } };
-
+function cancelRolling(cluster: ProcedureSession, view: View): Procedure {
+  const version = cluster.built.resolved.deployment.milvusVersion;
   return {
     name: "rollback",
     heading: `this will cancel the rolling upgrade from Milvus ${version}`,
@@ -145,8 +126,6 @@ async function cancelRolling(
       from: version,
       verbs: ["cancel", "clean"],
     },
-    script: renderJob(createRollingJob(context)),
-    words: ["cancel", "clean"],
     afterwards: [],
     wayBack: [
       "If a pod has already started with the new version, finish the upgrade or restore the backup " +
@@ -176,8 +155,6 @@ export function decideDeletion({ emitted, state, copies, installer }: ProcedureS
     steps: ["check that Milvus is running", ...subjects.map((subject) => `DELETE ${subject}`)],
     deleted: copies.flatMap(({ objects }) => objects.map(describeStorage)),
     task: { ...emitted, running, kind: "delete-copy", copies },
-    script: renderJob(createDeletionJob({ ...emitted, running }, copies)),
-    words: ["delete-copy"],
     afterwards: [],
     wayBack: [],
   });

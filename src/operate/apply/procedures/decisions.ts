@@ -190,7 +190,7 @@ export function chooseRollback(
   return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
 }
 
-function explainSpentCopy(copy: Copy): string {
+export function explainSpentCopy(copy: Copy): string {
   if (copy.state === "used") return `an earlier rollback already used ${describeCopy(copy)}`;
   if (copy.state === "orphaned")
     return `${describeCopy(copy)} belongs to an earlier installation, whose data was deleted`;

@@ -1,4 +1,4 @@
-/** Finds the copies of a Compose project, and reads their states. src/operate/scripts/docker writes them. */
+/** Finds the copies of a Compose project, and reads their states. src/operate/procedures/docker writes them. */
 import * as z from "zod/mini";
 import { findLine } from "../../../compiler/catalog/version.ts";
 import { isMilvus } from "../../cluster/docker/containers.ts";
@@ -72,7 +72,7 @@ async function readState(
   return { ...copy, time, stateTime, state: parseCopyState(word) };
 }
 
-/** Returns the copies among these volumes. Before it deletes one, the script also looks at its files. */
+/** Returns the copies among these volumes. Before it deletes one, the job also looks at its files. */
 export function findCopies(volumes: Volumes, project: string): readonly Copy[] {
   const ofUpgrades = volumes.flatMap(({ Name, Labels }): readonly Copy[] => {
     const [, owner, version] = /^(.+)-(\d+\.\d+\.\d+)$/.exec(Name) ?? [];

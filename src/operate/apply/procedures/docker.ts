@@ -1,4 +1,4 @@
-/** Reads the markers of the scripts in src/operate/scripts/docker, and the containers of the project. */
+/** Reads the markers of the jobs in src/operate/procedures/docker, and the containers of the project. */
 
 import * as z from "zod/mini";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
@@ -8,12 +8,14 @@ import type { View } from "../../../compiler/read/view.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { type Inspected, isOneOff, labelOf, projectLabel } from "../../cluster/docker/objects.ts";
+import type { Project } from "../../cluster/docker/project.ts";
 import { parsed } from "../../cluster/output.ts";
 import { procedureInMarkers } from "../../cluster/procedures.ts";
 import { readRootPassword } from "../../cluster/root-password.ts";
 import { identityOf } from "../../cluster/system.ts";
 import type { Environment } from "../../cluster/tools.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
+import { findUnfinishedRename } from "../compose/checkouts.ts";
 import { isRunOver, readProjectRun } from "../locks.ts";
 import { readCopies } from "./docker-copies.ts";
 import {
@@ -28,13 +30,12 @@ import {
 const diskUsage = z.object({ Volumes: z.array(z.object({ Name: z.string(), Size: z.string() })) });
 
 /** Returns the reader for the project of `view`. */
-export function readOnDocker(view: View, engine: Engine): ProcedureReader {
+export function readOnDocker(view: View, cluster: Project): ProcedureReader {
+  const { engine } = cluster;
   const project = currentText(view.place.project);
-  const { context } = engine.tools.environment;
   return {
-    variables: { MILVUSC_PROJECT: project, ...(context && { DOCKER_CONTEXT: context }) },
     readCopies: () => readCopies(engine, project, () => findMilvusImage(view, engine, project)),
-    readState: () => readState(view, engine, project),
+    readState: () => readState(view, cluster, project),
     openContainers: () => openContainers(engine, project),
     readRootPassword: () => readRootPassword(view),
     describeData: (side) => describeData(side, engine),
@@ -73,16 +74,21 @@ async function openContainers(
   };
 }
 
-async function readState(view: View, engine: Engine, project: string): Promise<ProcedureState> {
-  const [[lock], jobs, containers] = await Promise.all([
-    engine.containers(`milvusc.lock=${project}`),
-    engine.containers(`milvusc.unfinished=${project}`),
+async function readState(view: View, cluster: Project, project: string): Promise<ProcedureState> {
+  const { engine } = cluster;
+  const [markers, containers] = await Promise.all([
+    engine.containers("milvusc.unfinished"),
     engine.containers(`${projectLabel}=${project}`),
   ]);
+  // The lock of a rename stays with the old project.
+  const rename = project === cluster.name ? findUnfinishedRename(cluster, markers) : undefined;
+  const owner = rename?.project ?? project;
+  const [lock] = await engine.containers(`milvusc.lock=${owner}`);
+  const jobs = markers.filter(({ Config }) => Config?.Labels?.["milvusc.unfinished"] === owner);
 
   const roles = containers.flatMap((container) => readRole(container, view) ?? []);
   return {
-    lock: parseLock(lock, jobs, project, engine.tools.environment),
+    lock: parseLock(lock, jobs, owner, engine.tools.environment),
     roles: uniqueBy(roles, ({ name, image }) => `${name} ${image}`),
     hasStoppedStores: false,
   };
@@ -120,7 +126,7 @@ function readRole(container: Inspected, { workloads }: View): InstalledRole | un
   return role === undefined ? undefined : { name, role, image, version: readImageVersion(image) };
 }
 
-/** The engine knows the size of volumes. Only the script's own checks, which start containers, measure folders. */
+/** The engine knows the size of volumes. Only the job's own checks, which start containers, measure folders. */
 async function describeData(view: View, { tools, program }: Engine): Promise<string> {
   const disks = view.stores.flatMap((store) => store.disks);
   const sources = [...new Set(disks.map(({ source }) => currentText(source)))];

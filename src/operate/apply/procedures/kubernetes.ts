@@ -42,10 +42,9 @@ const claimSpec = z.object({
 
 /** Returns the reader for the cluster that `view` describes. */
 export function readOnKubernetes(view: View, namespace: Namespace): ProcedureReader {
-  const { instance, context } = namespace;
+  const { instance } = namespace;
   const selector = `--selector=milvusc/instance=${instance}`;
   return {
-    variables: context === undefined ? {} : { CONTEXT: context },
     readCopies: async () =>
       findCopies(await namespace.list("configmaps,persistentvolumeclaims", selector), instance),
     readState: () => readState(view, namespace),

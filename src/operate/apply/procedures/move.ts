@@ -1,6 +1,5 @@
-/** `apply --move`: runs the script that `build --script` would write. */
+/** Decides what `apply --move` and move.sh migrate. */
 
-import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -8,13 +7,12 @@ import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { type Comparison, comparisonOf } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
-import { joinMoves } from "../../../review/changes/procedures/joined.ts";
+import { mainFileHash } from "../../../review/changes/procedures/compose-variables.ts";
 import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
 import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
 import { buildCommand } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
-import { renderScript } from "../../scripts/scripts.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { listDisks } from "../record/records.ts";
@@ -29,15 +27,13 @@ import {
   toRun,
 } from "./cluster.ts";
 import { ofRunningMilvus, refuseMoveBesideCopy, refuseStopped, settledCodes } from "./decisions.ts";
-import { createMoveEnding } from "./jobs.ts";
+import { outdatedScript, selectOutput } from "./launch.ts";
 import { openReader } from "./reader.ts";
-import { renderJob } from "./script-run.ts";
 
 /** Returns the move from the earlier output to the program. Without such output, the cluster is the old side. */
 export async function decideMove(cluster: ProcedureSession): Promise<Decision> {
-  const { built, planned, state } = cluster;
-  const build = await planBuild({ ...planned.request, hasScript: true });
-  const [ofOutput] = build.folders.flatMap(({ verdict }) => verdict?.moves ?? []);
+  const { built, state } = cluster;
+  const ofOutput = await findDifference(cluster);
   if (state.lock?.procedure.isUnfinished) return await findMove(cluster, ofOutput);
 
   const plan = await readSettledPlan(cluster, []);
@@ -63,11 +59,42 @@ export async function decideMove(cluster: ProcedureSession): Promise<Decision> {
   return toRun({ ...decision.procedure, notes: [...decision.procedure.notes, room] });
 }
 
+/** Returns the way back from an unfinished migration. It works whatever has become of the cluster file. */
+export async function decideMoveBack(cluster: ProcedureSession): Promise<Decision> {
+  const { view } = cluster.built;
+  const difference = await findDifference(cluster);
+  const comparison = (difference?.procedure ?? difference?.onRequest)?.script?.comparison;
+  const { settles: _, ...procedure } = toProcedure(cluster, comparisonOf(view, view), []);
+  const task = {
+    kind: "move",
+    verb: "back",
+    comparison: comparison ?? comparisonOf(view, view),
+  } as const;
+  return toRun({ ...procedure, task, wayBack: [] });
+}
+
+/** Returns how the earlier generated files differ from the new ones, if data has to move. */
+async function findDifference({
+  planned,
+  request,
+}: ProcedureSession): Promise<Difference | undefined> {
+  const { launch } = request;
+  const whole = await planBuild({ ...planned.request, hasScript: true });
+  const { folders } = launch ? selectOutput(whole, launch) : whole;
+  const [difference] = folders.flatMap(({ verdict }) => verdict?.moves ?? []);
+
+  // A script lists what will be copied, and that depends on the old files too.
+  const before = (difference?.procedure ?? difference?.onRequest)?.script?.comparison.before;
+  const oldHash = launch?.change.kind === "move" && launch.step !== "back" && launch.change.oldHash;
+  if (before && oldHash && mainFileHash(before) !== oldHash) throw outdatedScript();
+  return difference;
+}
+
 /** Returns whether the cluster runs another version or on other disks than this checkout's output says. */
 function hasOutdatedOutput({ history }: Plan): boolean {
   if (history?.source !== "workloads" || history.earlier === undefined) return false;
 
-  // A folder has several spellings. The script asks the engine for the real ones.
+  // A folder has several spellings. The job asks the engine for the real ones.
   const [earlier, last] = [history.earlier, history.last].map((summary) => [
     summary.milvus,
     listDisks(summary)
@@ -138,7 +165,8 @@ async function findMove(
 
   const { built, emitted } = cluster;
   const isOnDocker = built.view.place.project !== undefined;
-  if (plan !== undefined) {
+  // A script's cluster may be on Kubernetes with files that are already new, and only the job sees what must move.
+  if (plan !== undefined && (isOnDocker || cluster.request.launch === undefined)) {
     const { installedView, refusals } = plan;
     const mustMove = refusals.some((refusal) =>
       settledCodes.move.some((code) => code === refusal.code),
@@ -154,20 +182,12 @@ async function findMove(
     if (!isStep(needed) || needed.script === undefined) return refuseUnscripted(needed);
     if (isOnDocker) return toRefuse(missingOutput);
   } else if (isOnDocker) {
-    const [hash = "none"] = listHashes(cluster);
-    const script = renderJob(createMoveEnding(emitted, hash));
-    return toRun({
-      ...toProcedure(cluster, comparisonOf(built.view, built.view), script, []),
-      words: ["finish"],
-    });
+    return toRun(toProcedure(cluster, comparisonOf(built.view, built.view), []));
   }
 
-  // This script compares the files with what runs.
+  // This job compares the files with what runs.
   const catchUp = moveFor(comparisonOf(built.view, built.view), emitted.rebuild, emitted.platform);
-  const decision = describeMove(cluster, catchUp);
-  return decision.kind === "run"
-    ? toRun({ ...decision.procedure, writesFilesFirst: true })
-    : decision;
+  return describeMove(cluster, catchUp);
 }
 
 const missingOutput: Refusal = {
@@ -182,21 +202,13 @@ const missingOutput: Refusal = {
 };
 
 function describeMove(cluster: ProcedureSession, move: Step | ProcedureObstacle): Decision {
-  if (!isStep(move) || move.script === undefined || move.comparison === undefined)
-    return refuseUnscripted(move);
-
-  const { script, comparison, summary = [] } = move;
-  const { name } = cluster.built.resolved.deployment;
-  const job = joinMoves([{ cluster: name, summary, script, hashes: listHashes(cluster) }]);
-  const description = ["milvusc will run a script to migrate the data.", ...summary].join("\n");
-  const text = renderScript(job, { fileName: "move.sh", folder: "" });
-  return toRun(toProcedure(cluster, comparison, text, [description]));
+  if (!isStep(move) || move.script === undefined) return refuseUnscripted(move);
+  return toRun(toProcedure(cluster, move.script.comparison, [(move.summary ?? []).join("\n")]));
 }
 
 function toProcedure(
   cluster: ProcedureSession,
   comparison: Comparison,
-  script: string,
   notes: readonly string[],
 ): Procedure {
   const { files, options, out } = cluster.emitted.rebuild;
@@ -213,8 +225,7 @@ function toProcedure(
     ],
     settles: [...settledCodes.move, ...ofRunningMilvus],
     task: { kind: "move", verb: "move", comparison },
-    script,
-    words: [],
+    hotfixesAgainst: "earlier files",
     afterwards: [
       "The old data was kept. After you've checked your rows, delete it with " +
         `\`${applyCommand(cluster, "--delete-copy")}\`.`,
@@ -225,10 +236,6 @@ function toProcedure(
       "To go back, restore a backup from before the migration. See `milvusc explain restore`.",
     ],
   };
-}
-
-function listHashes({ built }: ProcedureSession): readonly string[] {
-  return built.files.flatMap(({ text }) => readStamp(text)?.hash ?? []);
 }
 
 function refuseUnscripted(move: Step | ProcedureObstacle): Decision {

@@ -1,7 +1,8 @@
-/** Plans the procedure of an option such as `--upgrade copy`, shows it, asks, and has its script run. */
+/** Plans the procedure of an option such as `--upgrade copy`, shows it, asks, and runs it. */
 
 import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { findRenames } from "../../../review/changes/renames.ts";
+import { commandOf, type Launch } from "../../scripts/launch.ts";
 import { loadTarget } from "../../scripts/upgrade/plan.ts";
 import type { ProcedureOption } from "../flow/request.ts";
 import { weighRoom } from "../flow/room.ts";
@@ -23,9 +24,11 @@ import {
 } from "./cluster.ts";
 import { decideDeletion, decideRollback } from "./copies.ts";
 import { refuseLocked } from "./decisions.ts";
+import { refuseHotfixes } from "./hotfixes.ts";
 import { decideMove } from "./move.ts";
 import { openReader } from "./reader.ts";
-import { runScript } from "./script-run.ts";
+import { runJob } from "./run.ts";
+import { decideStep } from "./scripted.ts";
 import { mentionCopies } from "./state.ts";
 import { decideCopy, decideRolling, refuseInPlace } from "./upgrade.ts";
 import { withNextEdit } from "./versions.ts";
@@ -55,7 +58,9 @@ export async function runProcedure(
   if (namesake.length > 0) return refuse(session, namesake);
 
   const cluster = await readCluster(session);
-  const choice = option === "--upgrade in-place" ? undefined : choices[option];
+  const { launch } = session.request;
+  const ofOption = option === "--upgrade in-place" ? undefined : choices[option];
+  const choice = launch ? chooseStep(launch) : ofOption;
   const { name } = session.built.resolved.deployment;
 
   const obstacle =
@@ -86,10 +91,38 @@ export async function runProcedure(
   const unattended = !request.isDryRun && refuseUnattended(session, procedure);
   if (unattended) return refuse(session, [unattended]);
 
-  output.print(renderPlan(shown, report.folder, output.style));
+  await refuseHotfixes(cluster, procedure, plan);
+
+  if (launch === undefined) output.print(renderPlan(shown, report.folder, output.style));
   if (request.isDryRun) return "planned";
-  if (!(await isAgreed(session, procedure.question))) return "declined";
-  return await runScript(cluster, procedure, { plan, command: applyCommand(session, option) });
+  if (!(await (launch ? isRightCluster(session) : isAgreed(session, procedure.question))))
+    return "declined";
+  const command = launch ? commandOf(launch) : applyCommand(session, option);
+  return await runJob(cluster, procedure, { shown: plan, command });
+}
+
+function chooseStep(launch: Launch): Choice {
+  const { kind } = launch.change;
+  return {
+    jobs: kind === "move" ? choices["--move"].jobs : [kind],
+    decide: (cluster) => decideStep(cluster, launch),
+  };
+}
+
+/** A script only asks if nothing names the Kubernetes context. */
+async function isRightCluster(session: Session): Promise<boolean> {
+  const { cluster, environment, request } = session;
+  if (
+    cluster.kind === "project" ||
+    environment.context !== undefined ||
+    !environment.user.canAnswer
+  )
+    return true;
+  const asking = { ...session, request: { ...request, isApproved: false } };
+  return await isAgreed(
+    asking,
+    "Is that the right cluster? To choose another one, set CONTEXT=NAME.",
+  );
 }
 
 /** Returns what an option would lead to. A remedy offers the option only if that is a procedure. */
@@ -135,6 +168,11 @@ async function skipProcedure(
   option: ProcedureOption,
   why: string,
 ): Promise<Outcome | undefined> {
+  if (cluster.request.launch) {
+    cluster.output.print(`Nothing to do: ${why}.\n`);
+    return "unchanged";
+  }
+
   const plan = option === "--delete-copy" ? undefined : await readSettledPlan(cluster, []);
   const hasChanges = plan !== undefined && plan.difference.changes.length + plan.fields.length > 0;
   if (plan?.refusals.length === 0 && (hasChanges || plan.presence === "none")) {
@@ -149,7 +187,7 @@ async function skipProcedure(
   return plan === undefined ? "unchanged" : undefined;
 }
 
-/** Undefined if the procedure applies nothing, or if a script has left the stores in no state to compare with. */
+/** Undefined if the procedure applies nothing, or if a job has left the stores in no state to compare with. */
 async function readPlan(
   cluster: ProcedureSession,
   { settles }: Procedure,
@@ -174,7 +212,7 @@ async function describePlan(
   const base = findings ? await weighRoom(cluster, checked) : checked;
 
   const otherCopies = procedure.name === "upgrade" || procedure.name === "move" ? copies : [];
-  // The lock counts the steps of one script, and the user has seen those of the whole procedure.
+  // The lock counts the steps of one run, and the user has seen those of the whole procedure.
   const stepName = step?.replace(/^\d+ of \d+: /, "");
   const ofState = isUnfinished
     ? [`An earlier run stopped at the step "${stepName}".`]

@@ -14,8 +14,7 @@ export async function openReader(
 }
 
 async function openPlatform({ cluster }: Session, view: View): Promise<ProcedureReader> {
-  if (cluster.kind === "project")
-    return (await import("./docker.ts")).readOnDocker(view, cluster.engine);
+  if (cluster.kind === "project") return (await import("./docker.ts")).readOnDocker(view, cluster);
   return (await import("./kubernetes.ts")).readOnKubernetes(view, cluster.withView(view));
 }
 

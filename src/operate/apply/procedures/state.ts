@@ -1,4 +1,4 @@
-/** What the scripts of upgrades and moves have left in a cluster. `apply` reads it, and only the scripts change it. */
+/** What upgrades and migrations have left in a cluster. `apply` reads it, and only their jobs change it. */
 
 import { listed } from "../../../base/text/lists.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
@@ -21,8 +21,6 @@ export interface ProcedureReader {
   readRootPassword(): Promise<RootPassword | undefined>;
   /** Returns the volumes or PVCs of the stores in `view` with their sizes, as a phrase. */
   describeData(view: View): Promise<string>;
-  /** The environment variables that lead a script to this cluster. */
-  readonly variables: Readonly<Record<string, string>>;
 }
 
 /** README.md has what a rollback does in each state. */

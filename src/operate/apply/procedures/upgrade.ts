@@ -2,18 +2,16 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
-import { createCopyingJob } from "../../scripts/upgrade/job.ts";
 import { changeNotes, externalStores } from "../../scripts/upgrade/notes.ts";
 import { findDiskOff } from "../../scripts/upgrade/plan.ts";
 import { findBasicObstacle, findObstacle } from "../../scripts/upgrade/rolling.ts";
-import { createRollingJob, findBackup } from "../../scripts/upgrade/rolling-job.ts";
+import { findBackup } from "../../scripts/upgrade/rolling-job.ts";
 import { restoreNotes, rollingNotes } from "../../scripts/upgrade/rolling-steps.ts";
 import type { Refusal } from "../installer.ts";
 import { findOverlays } from "../kubernetes/manifests/find-overlays.ts";
 import { applyCommand, type Decision, type ProcedureSession, toRefuse, toRun } from "./cluster.ts";
 import { chooseOldVersion, refuseSecondCopy, settledCodes } from "./decisions.ts";
-import { withInstalledRoles } from "./jobs.ts";
-import { renderJob } from "./script-run.ts";
+import { withInstalledRoles } from "./installed-roles.ts";
 import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
 
 /** Returns the upgrade that stops Milvus, and copies its data for a rollback. */
@@ -62,8 +60,6 @@ export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
     manualTask,
     settles: settledCodes.upgradeWithCopy,
     task: { ...context, kind: "upgrade", from, verbs: ["copy", "upgrade"] },
-    script: renderJob(createCopyingJob(context)),
-    words: ["copy", "upgrade"],
     afterwards: [
       ...wayBack,
       "When you're sure that you won't roll back, free the disk space with " +
@@ -97,8 +93,6 @@ export async function decideRolling(cluster: ProcedureSession): Promise<Decision
   if (obstacle) return refuseRolling(obstacle.reason, obstacle.help);
 
   const running = withInstalledRoles(emitted.running, from, state.roles);
-  const before = { ...old, view: running };
-  const context = { ...emitted, ...program, rolling: platform.rolling, running, before, after };
   const hasBegun = state.lock?.from !== undefined;
   const manualTask = hasBegun || findBackup(after) ? undefined : "back up all collections";
 
@@ -128,8 +122,6 @@ export async function decideRolling(cluster: ProcedureSession): Promise<Decision
       from,
       verbs: hasBegun ? ["upgrade", "clean"] : ["backup", "upgrade", "clean"],
     },
-    script: renderJob(createRollingJob(context)),
-    words: [...(hasBegun ? [] : ["backup"]), "upgrade", "clean"],
     afterwards: [],
     wayBack: [
       "If no pod has started with the new version, you can revert the cluster file and run " +

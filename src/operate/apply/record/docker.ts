@@ -42,7 +42,7 @@ import { summarizeView } from "./summary.ts";
 
 const recordLabel = "milvusc.record";
 const contentLabel = "milvusc.content";
-/** scripts/docker/move.sh notes each old location in these labels of an empty volume. */
+/** A migration notes each old location in these labels of an empty volume. */
 const [movedLabel, locationLabel] = ["milvusc.moved", "milvusc.location"] as const;
 
 export class ProjectRecords implements Records {

@@ -1,7 +1,10 @@
-/** What the procedures for Compose share: services, their mounts, and variables for the shell. */
+/** What the procedures for Compose share: services and their mounts. */
 
 import { composeCommand } from "../../../base/text/compose.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
+import { hasMinioClient } from "../../../compiler/catalog/image-traits.ts";
+import { imageOf } from "../../../compiler/catalog/images.ts";
+import { lineName, stableVersion } from "../../../compiler/catalog/version.ts";
 import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { get } from "../../../compiler/read/node.ts";
@@ -14,7 +17,7 @@ import type { Commands } from "../../../review/changes/shell.ts";
 /** Without `--remove-orphans`: an application from another file may run in the same project. */
 export const up = "docker compose up -d --wait";
 
-/** The services that a script may stop and delete: those of the cluster in any of these versions of its file. */
+/** The services that a procedure may stop and delete: those of the cluster in any of these versions of its file. */
 export function ownServices(...views: readonly View[]): readonly string[] {
   return [...new Set(views.flatMap(servicesOf))];
 }
@@ -30,13 +33,6 @@ function servicesOf({ files: [main], workloads }: View): readonly string[] {
 /** Whether `service-name` has named the service. */
 export function hasOwnName({ name, node }: Workload): boolean {
   return get(node, "labels", serviceLabel)?.value === name;
-}
-
-/** Returns the variable that tells a script the component of each such service. */
-export function nameVariables(...views: readonly View[]): Readonly<Record<string, string>> {
-  const renamed = views.flatMap(({ workloads }) => workloads).filter(hasOwnName);
-  const pairs = new Set(renamed.map(({ name, component }) => `${name}=${component}`));
-  return pairs.size === 0 ? {} : { own_names: [...pairs].join(" ") };
 }
 
 /** The services that only `before` has, as words for the shell. */
@@ -138,4 +134,10 @@ export function removeCommand({ place, context }: View, workloads: readonly Work
   const names = workloads.map(({ name }) => shellWord(name)).join(" ");
   const tool = toolText("docker", context);
   return `${composeCommand({ tool, project: currentText(place.project) })} rm -sf ${names}`;
+}
+
+/** Returns an image with MinIO's client: if possible one that the cluster has pulled anyway. */
+export function clientImage(servers: readonly Workload[]): string {
+  const images = servers.map(({ image }) => currentText(image));
+  return images.find(hasMinioClient) ?? imageOf("minio", lineName(stableVersion));
 }

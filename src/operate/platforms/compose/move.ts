@@ -19,9 +19,8 @@ import {
 import type { Step } from "../../../review/changes/step.ts";
 import { describeMissingMigration } from "../../../review/changes/stores.ts";
 import { type ContentCopy, contentCopyFor } from "../../scripts/contents.ts";
+import { applyCall } from "../../scripts/launchers.ts";
 import { hasOwnName, type Mounted, mountsOf, ownServices } from "./docker.ts";
-import { memberCopies } from "./members.ts";
-import { moveScript } from "./move-commands.ts";
 
 export type Members = readonly [Mounted, ...Mounted[]];
 
@@ -59,14 +58,7 @@ export function move(comparison: Comparison, rebuild: Rebuild): Step | Procedure
     title,
     commands: writeAndRun(rebuild),
     summary: summaryOf(comparison, moves),
-    script: moveScript(
-      comparison,
-      {
-        ...moves,
-        members: moves.members.map((move) => ({ ...move, copy: memberCopies[move.method] })),
-      },
-      rebuild,
-    ),
+    script: { comparison, rebuild },
   };
 }
 
@@ -76,8 +68,8 @@ export function move(comparison: Comparison, rebuild: Rebuild): Step | Procedure
  */
 function writeAndRun({ files, options, out }: Rebuild): Commands {
   const build = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
-  const staging = `${buildCommand(files, { ...options, out: [out] })} --stage`;
-  return untilFailure([`${build} || true`, `grep -qF ${shellWord(staging)} move.sh`, "sh move.sh"]);
+  const call = applyCall({ files, options, out });
+  return untilFailure([`${build} || true`, `grep -qF ${shellWord(call)} move.sh`, "sh move.sh"]);
 }
 
 function summaryOf({ before, after }: Comparison, { files, members }: Moves): readonly string[] {

@@ -6,20 +6,12 @@ import type { Value } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Leftover, Platform } from "../../../review/changes/platform.ts";
-import {
-  assignments,
-  projectVariables,
-} from "../../../review/changes/procedures/compose-variables.ts";
 import { findRenames } from "../../../review/changes/renames.ts";
-import { knownEdit } from "../../scripts/docker/edits.ts";
-import { defaultContext } from "../../scripts/upgrade/commands.ts";
 import {
   dataCheckOf,
   goneServices,
   hasOwnName,
   isDataCheck,
-  nameVariables,
-  ownServices,
   removeCommand,
   removeServices,
   up,
@@ -54,20 +46,7 @@ export const platform: Platform = {
   forget: (view) =>
     `${toolText("docker", view.context)} compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
   move,
-  source: (view) => ({
-    programs: ["docker"],
-    platform: "compose",
-    setup: [
-      ...defaultContext("DOCKER_CONTEXT", view.context),
-      ...assignments({
-        ...projectVariables(view),
-        ...nameVariables(view),
-        own_services: ownServices(view).join(" "),
-        edited: knownEdit(view),
-      }),
-      'old() (export COMPOSE_IGNORE_ORPHANS=1 && current "$@")',
-    ],
-  }),
+  source: () => ({ programs: [], platform: "compose", setup: [] }),
   upgrade,
 };
 

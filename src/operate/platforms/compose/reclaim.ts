@@ -9,7 +9,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import { storeOf, type View } from "../../../compiler/read/view.ts";
 import type { ForeignStore } from "../../../review/changes/platform.ts";
 import { type Commands, indented, refuse, untilFailure } from "../../../review/changes/shell.ts";
-import { clientImage } from "./members.ts";
+import { clientImage } from "./docker.ts";
 
 /** `docker` is the engine's command with its options. There are no commands for a queue. */
 export function reclaim(

@@ -4,14 +4,10 @@
  */
 
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
-import { hasMinioClient } from "../../../compiler/catalog/image-traits.ts";
-import { imageOf } from "../../../compiler/catalog/images.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { objectCopy } from "../../../compiler/catalog/stores/object-copy.ts";
-import { lineName, stableVersion } from "../../../compiler/catalog/version.ts";
-import { currentText } from "../../../compiler/read/value.ts";
 import { failureOf } from "../../cluster/tools.ts";
-import { hasOwnName } from "../../platforms/compose/docker.ts";
+import { clientImage, hasOwnName } from "../../platforms/compose/docker.ts";
 import type { MemberMove, Members } from "../../platforms/compose/move.ts";
 import type { ComposeFiles } from "./compose-files.ts";
 import { askHelper, type PlannedCopy } from "./locations.ts";
@@ -44,7 +40,8 @@ export async function checkMembers(
   move: MemberMove,
   copies: readonly PlannedCopy[],
 ): Promise<void> {
-  if (move.method === "mirror") await site.pullMissing([clientImage(move)]);
+  if (move.method === "mirror")
+    await site.pullMissing([clientImage([move.to[0].workload, move.from[0].workload])]);
   else await askHelper(site, checkSnapshotRoom, { from: selectCopies(move, copies)[0].from });
 }
 
@@ -122,7 +119,7 @@ async function copyBuckets(
     [
       ...[program, "run", "--rm", "--init", ...lock.fence, `--network=container:${newId}`],
       ...["NO_PROXY=*", ...Object.keys(variables)].flatMap((name) => ["-e", name]),
-      ...["--entrypoint=sh", clientImage(move), "-c", ["exec >&2", ...objectCopy].join("\n")],
+      ...["--entrypoint=sh", clientImage([now, old]), "-c", ["exec >&2", ...objectCopy].join("\n")],
     ],
     { variables, onError: (line) => run.print(line) },
   );
@@ -163,10 +160,4 @@ function selectCopies(
 
 function servicesOf(members: Members): readonly string[] {
   return members.map(({ workload }) => workload.name);
-}
-
-/** Returns an image with MinIO's client: if possible one that the cluster has pulled anyway. */
-function clientImage({ from, to }: MemberMove): string {
-  const images = [to, from].map(([{ workload }]) => currentText(workload.image));
-  return images.find(hasMinioClient) ?? imageOf("minio", lineName(stableVersion));
 }

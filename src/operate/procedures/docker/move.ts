@@ -94,6 +94,10 @@ class ComposeMove implements Job {
     return this.#site.close();
   }
 
+  canGoBack(): boolean {
+    return parseNote(this.#site.lock.note).copied === undefined;
+  }
+
   async #check(): Promise<void> {
     const { site, now, folders } = this.#parts;
     const earlier = parseNote(site.lock.note);
@@ -250,6 +254,10 @@ class ComposeMove implements Job {
     await site.run.install();
     await site.lock.finish();
     folders.removeStagedFiles();
+    if (site.run.script !== undefined)
+      site.run.print(
+        "The data was migrated. Count your rows before you delete the old volumes or folders.",
+      );
   }
 
   async #backStages(): Promise<readonly Stage[]> {

@@ -60,6 +60,12 @@ export class ComposeUpgrade implements Job {
     return this.#site.close();
   }
 
+  canGoBack(): boolean {
+    const { state } = this.#copy;
+    const isOnlyCopying = this.#run.script !== undefined && !this.#task.verbs.includes("upgrade");
+    return !isOnlyCopying || state === undefined || state === "copied";
+  }
+
   async #copyStages(): Promise<readonly Stage[]> {
     const [site, copy] = [this.#site, this.#copy];
     const isKept = await this.#hasValidCopy();

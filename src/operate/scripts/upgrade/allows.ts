@@ -17,7 +17,7 @@ import type { ClusterVersion } from "./versions.ts";
 /** The script has a way back, and stops Milvus before it restarts a store. A rolling upgrade restarts none. */
 const handledCodes = ["other-milvus-line", "unsafe-store-restart"];
 
-/** Returns `after` with the `allow` statements that the script's own `milvusc build` needs. */
+/** Returns `after` with the `allow` statements that `milvusc build` and the check in CI need. */
 export function withAllows(
   before: ClusterVersion,
   after: ClusterVersion,
@@ -35,7 +35,7 @@ export function withAllows(
   const sources = changeSources(after.sources, edits);
   const resolved = sameClusterIn(compile(sources).resolved, after.resolved) ?? after.resolved;
   const why =
-    "The script runs `milvusc build`, which only accepts this step with the new `allow`. Remove it in a later commit.";
+    "`milvusc build` and `milvusc diff` only accept this step with the new `allow`. Remove it in a later commit.";
   return { ...after, sources, resolved, reasons: [...after.reasons, why] };
 }
 

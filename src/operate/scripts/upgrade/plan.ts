@@ -15,9 +15,10 @@ import type { Platform, ProcedureObstacle, TargetEntry } from "../../../review/c
 import type { Step } from "../../../review/changes/step.ts";
 import { loadPlatform } from "../../platforms/index.ts";
 import { withoutContext } from "../kubernetes/workloads.ts";
+import type { ScriptedUpgrade } from "../launchers.ts";
 import { withAllows } from "./allows.ts";
 import { handOver } from "./handover.ts";
-import { createCopyingJob, type UpgradeJob } from "./job.ts";
+import { createCopyingJob } from "./job.ts";
 import { gitOpsNotes } from "./notes.ts";
 import { type Compile, ownValueNotes, rewrite, sameClusterIn } from "./rewrite.ts";
 import { findBasicObstacle, findObstacle } from "./rolling.ts";
@@ -61,7 +62,7 @@ export interface Plan {
   readonly notes: readonly string[];
   readonly steps: readonly Step[];
   /** What the script does, which the steps call. */
-  readonly job: UpgradeJob;
+  readonly job: ScriptedUpgrade;
 }
 
 /** Explains why the upgrade cannot be planned. */
@@ -112,19 +113,27 @@ export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan
     running: before.view,
     later: versions.slice(1).map(({ view }) => view),
   };
+  const change: ScriptedUpgrade["change"] = {
+    kind: isRolling ? "rolling upgrade" : "upgrade",
+    cluster: heading.cluster,
+    target: heading.target,
+    versions: [versionOf(before), versionOf(after), ...versions.slice(2).map(versionOf)],
+    context: options.context,
+  };
+  const { rebuild } = options;
   if (!isRolling || platform.rolling === undefined)
     return {
       ...heading,
       notes: [...(obstacle === undefined ? [rollingHint] : []), ...gitOpsNotes(versions)],
       steps: stepsFor(versions, platform, options),
-      job: createCopyingJob(context),
+      job: { ...createCopyingJob(context), change, rebuild },
     };
 
   const rollingContext = { ...request, ...context, rolling: platform.rolling, before, after };
   const job = createRollingJob(rollingContext);
   const steps = rollingSteps(rollingContext, job, options);
   const notes = [...rollingNotes(before, after, platform), ...gitOpsNotes(versions)];
-  return { ...heading, notes, steps, job };
+  return { ...heading, notes, steps, job: { ...job, change, rebuild } };
 }
 
 const rollingHint =

@@ -1,23 +1,21 @@
 /**
- * Writes the job of a rolling upgrade, which replaces Milvus' roles one by one while it runs. It has two ways back. If
+ * Describes the steps of a rolling upgrade, which replaces Milvus' roles one by one while it runs. It has two ways back. If
  * no new pod has started, `cancel` applies the old files again. Otherwise `restore` restores the backup into a new
  * cluster, which is called the copy here.
  */
 
 import { hasErrors } from "../../../base/diagnostics/diagnostic.ts";
-import { listed } from "../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { copyName, copyProgram } from "../../../compiler/emit/drill.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Rolling, UpgradeContext } from "../../../review/changes/platform.ts";
-import { buildCommand, type Commands } from "../../../review/changes/shell.ts";
-import { checkPasswords, setUpJob } from "../kubernetes/upgrade/setup.ts";
-import { waitForUser } from "./commands.ts";
+import type { Commands } from "../../../review/changes/shell.ts";
+import { applyCall } from "../launchers.ts";
+import { defaultContext } from "./commands.ts";
 import type { UpgradeJob } from "./job.ts";
 import type { Compile } from "./rewrite.ts";
-import { rolesOf } from "./rolling.ts";
 import { versionOf } from "./steps.ts";
 import type { ClusterVersion } from "./versions.ts";
 
@@ -31,68 +29,33 @@ export interface RollingContext extends UpgradeContext {
 
 /** Returns the job of a rolling upgrade. */
 export function createRollingJob(context: RollingContext): UpgradeJob {
-  const { before, after, rolling } = context;
-  const [from, to] = [versionOf(before), versionOf(after)];
-  const backup = findBackup(before);
-  const backupJob = `${backup}-of-${from.replaceAll(".", "-")}`;
-
-  const steps = [
-    {
-      name: "backup",
-      summary: "makes a backup and saves the old files",
-      commands: [
-        ...checkPasswords(before.view),
-        "begin_backup",
-        ...(backup === undefined
-          ? [waitForUser("Back up all collections")]
-          : rolling.backup(before.view, backup, backupJob)),
-        "note_backup",
-      ],
-    },
-    {
-      name: "upgrade",
-      summary: `builds the edited cluster file and upgrades the roles to Milvus ${to} one at a time`,
-      commands: [
-        ...checkPasswords(after.view),
-        `begin_rolling ${to}`,
-        ...rolling.replace(before.view, after.view, rolesOf(after)),
-        "finish_version",
-      ],
-    },
-    {
-      name: "cancel",
-      summary: "restores the old files, unless a pod has already started with the new version",
-      commands: [
-        ...checkPasswords(before.view),
-        ...rolling.refuseStarted(after.view),
-        "begin_rolling_back",
-        ...rolling.replace(after.view, before.view, rolesOf(before)),
-        "finish_version",
-        "note_backup",
-      ],
-    },
-    {
-      name: "restore",
-      summary: `restores the backup into a new cluster with Milvus ${from}`,
-      commands: restoreCommands(context),
-    },
-    {
-      name: "clean",
-      summary: "DELETES the old files once the upgrade is finished. The backup is kept",
-      commands: [
-        "check_over",
-        ...(backup === undefined ? [] : [rolling.forgetBackup(before.view, backupJob)]),
-        "step_finish",
-        "delete_old_files",
-      ],
-    },
-  ];
+  const [from, to] = [versionOf(context.before), versionOf(context.after)];
+  const commands = restoreCommands(context);
+  const restore = {
+    name: "restore",
+    summary: `restores the backup into a new cluster with Milvus ${from}`,
+    commands,
+  };
 
   return {
-    ...setUpJob(context, "rolling upgrade"),
-    location: context,
     summary: [`This script upgrades Milvus from ${from} to ${to} while it keeps running.`],
-    steps: steps.filter(({ commands }) => commands.length > 0),
+    steps: [
+      { name: "backup", summary: "makes a backup" },
+      {
+        name: "upgrade",
+        summary: `builds the edited cluster file and upgrades the roles to Milvus ${to} one at a time`,
+      },
+      {
+        name: "cancel",
+        summary:
+          "applies the reverted cluster file, unless a pod has already started with the new version",
+      },
+      ...(commands.length > 0 ? [restore] : []),
+      {
+        name: "clean",
+        summary: "DELETES the backup's Job once the upgrade is finished. The backup is kept",
+      },
+    ],
   };
 }
 
@@ -102,7 +65,7 @@ export function findBackup({ resolved }: Pick<ClusterVersion, "resolved">): stri
 }
 
 function restoreCommands(context: RollingContext): Commands {
-  const { before, platform, rolling, rebuild } = context;
+  const { before, rolling, rebuild } = context;
   const { deployment } = before.resolved;
   const name = copyName(deployment);
   const { target } = before.view;
@@ -116,32 +79,21 @@ function restoreCommands(context: RollingContext): Commands {
   const copy = resolved.find((one) => one.deployment.name === name);
   // If the copy does not compile, the user must adapt it as the manual explains, so the job has no such step.
   if (copy === undefined || hasErrors(diagnostics)) return [];
-  const view = context.viewOf(copy);
   const options = {
     root: rebuild.options.root ?? [],
     cluster: [name],
     target: [target],
-    out: [name],
   };
+  const apply = applyCall({ files: [...rebuild.files, file], options, out: name });
   return [
-    'cd "$home"',
-    'export CONTEXT="$context"',
+    ...defaultContext("CONTEXT", context.context),
     `[ -e ${pathWord(file)} ] || printf '%s\\n' ${shellWord(lines[0])} \\`,
     `  ${shellWord(lines[1])} >${pathWord(file)}`,
-    buildCommand([...rebuild.files, file], options),
-    `cd ${name}`,
-    rolling.createPlace(view),
-    ...(view.required.length === 0
-      ? []
-      : [
-          waitForUser(
-            `Create ${listed(view.required)} as described at the top of ${name}/${view.files[0]?.source.name}`,
-          ),
-        ]),
-    ...platform.start(view, view, []),
+    `${apply} --yes \${CONTEXT:+--context "$CONTEXT"}`,
     ...(findBackup(before) === undefined
-      ? [waitForUser(`Restore your backup into ${name}`)]
+      ? [`echo ${shellWord(`Now restore your backup into ${name}.`)}`]
       : [
+          `cd ${name}`,
           "echo 'Type the name of the backup, as the script printed it.'; read -r backup",
           ...rolling.restore(`${deployment.name}/"$backup"`),
         ]),

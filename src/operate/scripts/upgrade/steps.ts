@@ -1,6 +1,6 @@
 /**
  * Writes the steps of an upgrade that stops Milvus: look at what runs, copy the data, upgrade to each version in turn,
- * and delete the copy. Each step is one call of the script that job.ts writes.
+ * and delete the copy. Each step is one call of upgrade.sh.
  */
 
 import { masked, warnOfStars } from "../../../base/diagnostics/secrets/hide.ts";
@@ -10,8 +10,8 @@ import type { View } from "../../../compiler/read/view.ts";
 import { listed } from "../../../compiler/rules/queries.ts";
 import type { OutputLocation, Platform } from "../../../review/changes/platform.ts";
 import type { Step } from "../../../review/changes/step.ts";
+import { nameUpgradeStep } from "../launch.ts";
 import { buildLine, doctorLine, runStep } from "./commands.ts";
-import { nameUpgradeStep } from "./job.ts";
 import { changeNotes, externalNotes, ownImageNotes } from "./notes.ts";
 import type { ClusterVersion } from "./versions.ts";
 
@@ -124,7 +124,7 @@ function upgradeStep(before: ClusterVersion, after: ClusterVersion, context: Pla
     title: from === to ? "Merge the coordinators" : `Upgrade to Milvus ${to}`,
     notes: [...changeNotes(before, after, platform), ...notes],
     edits,
-    commands: runStep(nameUpgradeStep(after.view, later)),
+    commands: runStep(nameUpgradeStep(to, later.length)),
     effect: `Milvus takes ${platform.upgrade.starting} to start, and then loads its collections.`,
     check: {
       title:
@@ -172,7 +172,7 @@ function changedFiles(
 
 function cleanStep(context: PlanContext): Step {
   return {
-    title: context.hasData ? "Delete the rollback copy" : "Delete the old files",
+    title: context.hasData ? "Delete the rollback copy" : "Delete the upgrade's saved state",
     commands: runStep("delete-copy"),
     back: {
       title:

@@ -64,10 +64,7 @@ export function moveFor(
 
   const staysInPlace = before.target === after.target && before.folder === after.folder;
   const worksWithApply = move.script !== undefined && staysInPlace && canApply(after);
-  return (
-    editsBeforeCopy(comparison) ??
-    findOutsideEdit(comparison) ?? { ...move, worksWithApply, comparison }
-  );
+  return editsBeforeCopy(comparison) ?? findOutsideEdit(comparison) ?? { ...move, worksWithApply };
 }
 
 export function isStep(move: Step | ProcedureObstacle): move is Step {

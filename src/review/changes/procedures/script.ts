@@ -1,12 +1,8 @@
-/**
- * Writes the job of a `--script`, which a person reads and then runs with `sh`. Such a script moves a cluster's
- * data, or switches a cluster from hand-written to emitted files.
- */
+/** Writes the script of an import, which a person reads and then runs with `sh`, and stamps all scripts. */
 import { wrap } from "../../../base/diagnostics/render/style.ts";
 import { contentHash } from "../../../base/text/hash.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import { type Commands, indented, refuse } from "../shell.ts";
-import type { ScriptPlatform } from "../step.ts";
 
 /** One function of the script. It runs in a subshell, so its folder and its variables are its own. */
 export interface ScriptPart {
@@ -22,10 +18,8 @@ export interface Script {
   readonly parts: readonly ScriptPart[];
   /** The function that runs instead of `parts` if the script gets the argument `back`. */
   readonly back?: ScriptPart;
-  /** Functions that `parts` and `back` call. */
-  readonly helpers?: readonly Omit<ScriptPart, "summary">[];
-  /** Those whose library the parts call. Such a script has `back`, and also takes the argument `check`. */
-  readonly platforms?: readonly ScriptPlatform[];
+  /** Set if the parts call the library that locks a Compose project. Such a script has `back`, and also takes `check`. */
+  readonly isLocked?: boolean;
 }
 
 export interface ScriptPlace {
@@ -41,22 +35,19 @@ export interface ScriptPlace {
 const stampLine = /^# milvusc:script (\S+)\n/m;
 
 /** The first commands of a script. A directive before them holds for the whole file. */
-export const strictMode: Commands = [
+const strictMode: Commands = [
   "# shellcheck disable=SC2030,SC2031 # A function in parentheses has its own variables.",
   "set -eu",
   "# shellcheck disable=SC3040 # Without this, bash ignores `set -e` inside $(...).",
   `[ -z "\${BASH_VERSION:-}" ] || set -o posix`,
 ];
 
-const allowRepeatedFunctions =
-  "# shellcheck disable=SC2329 # Both libraries end with the same functions.";
-
 /** The header, a function for each part, and `main`. */
 export function renderJob(script: Script, { fileName, folder }: ScriptPlace): string {
-  const { helpers = [], parts, back } = script;
-  // A supervised part gets braces, because `supervise` starts the subshell itself to know its process ID.
-  const [opening, closing] = isSupervised(script) ? ["{", "}"] : ["(", ")"];
-  const functions = [...helpers, ...parts, ...(back ? [back] : [])].map(({ name, commands }) => [
+  const { parts, back } = script;
+  // A part with the lock gets braces, because the trap that releases the lock needs its variables.
+  const [opening, closing] = script.isLocked ? ["{", "}"] : ["(", ")"];
+  const functions = [...parts, ...(back ? [back] : [])].map(({ name, commands }) => [
     `${name}() ${opening}`,
     ...indented(commands),
     closing,
@@ -64,15 +55,11 @@ export function renderJob(script: Script, { fileName, folder }: ScriptPlace): st
 
   const paragraphs = [
     headerOf(script, fileName).flatMap(commentLines),
-    [...(new Set(script.platforms).size > 1 ? [allowRepeatedFunctions] : []), ...strictMode],
+    strictMode,
     ...functions,
     ["main() {", ...indented(mainCommands(script, folder)), "}"],
   ];
   return paragraphs.map((lines) => lines.join("\n")).join("\n\n");
-}
-
-function isSupervised({ platforms = [] }: Script): boolean {
-  return platforms.length > 0;
 }
 
 function headerOf(script: Script, fileName: string): readonly string[] {
@@ -80,9 +67,7 @@ function headerOf(script: Script, fileName: string): readonly string[] {
   const run = `sh ${pathWord(fileName)}`;
   return [
     ...parts.flatMap(({ summary }) => [...summary, ""]),
-    ...(isSupervised(script)
-      ? [`To only run the checks and estimate the downtime: ${run} check`]
-      : []),
+    ...(script.isLocked ? [`To only run the checks and estimate the downtime: ${run} check`] : []),
     `Run it with: ${run}`,
     "The script stops at the first command that fails. Fix the problem, and run it again.",
     ...(back ? ["", `To roll back: ${run} back`, ...back.summary] : []),
@@ -93,7 +78,7 @@ function mainCommands(script: Script, folder: string): Commands {
   const { parts, back } = script;
   const names = parts.map(({ name }) => name);
   const enter = `CDPATH='' cd -P -- "$(dirname -- "$0")"${folder === "" ? "" : `/${shellWord(folder)}`}`;
-  if (back && isSupervised(script)) return [enter, `run_job "$*" ${back.name} ${names.join(" ")}`];
+  if (back && script.isLocked) return [enter, `run_job "$*" ${back.name} ${names.join(" ")}`];
 
   return [
     enter,

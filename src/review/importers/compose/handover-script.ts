@@ -9,7 +9,7 @@ import {
   projectVariables,
 } from "../../changes/procedures/compose-variables.ts";
 import type { Commands } from "../../changes/shell.ts";
-import type { MoveScript } from "../../changes/step.ts";
+import type { LockedSwitch } from "../../changes/step.ts";
 
 interface SwitchCommands {
   readonly check: Commands;
@@ -31,10 +31,10 @@ export function lockCommands(view: View, job: string): Commands {
     : pastedLock(project, image, job);
 }
 
-export function handoverScript(before: View, after: View, commands: SwitchCommands): MoveScript {
+export function handoverScript(before: View, after: View, commands: SwitchCommands): LockedSwitch {
   const [old, now] = [projectVariables(before), projectVariables(after)];
   const opening = [
-    'begin_run "$OLDPWD" advise_on_switch',
+    'begin_run "$OLDPWD"',
     ...(commands.folder === "." ? [] : [`cd -- ${shellWord(commands.folder)}`]),
     ...assignments({
       job: "switch",
@@ -45,9 +45,7 @@ export function handoverScript(before: View, after: View, commands: SwitchComman
     "lock_project",
   ];
   return {
-    out: ".",
-    platforms: ["compose"],
-    commands: () => [
+    commands: [
       ...opening,
       'show_step "1 of 3: checks"',
       ...commands.check,

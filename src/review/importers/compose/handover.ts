@@ -105,7 +105,11 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
       `Milvus will be down while the script replaces the containers of ${gone}. No volume or folder will be deleted.`,
     ],
     commands: [...lock, ...commands.check, ...commands.build, ...commands.replace],
-    script: handoverScript(before, after, { ...commands, buildLine: build, folder: files.folder }),
+    lockedSwitch: handoverScript(before, after, {
+      ...commands,
+      buildLine: build,
+      folder: files.folder,
+    }),
     back: {
       title: "To go back",
       summary: [

@@ -97,6 +97,8 @@ export function adoptWith(
         ...adoptionCommands(startCommands, comparison, source, transfers),
       ],
       back: ["on_end end_adoption", ...enterFolder(comparison, rebuild), "give_up_adoption"],
+      comparison,
+      rebuild,
       platforms: [source.platform, "kubernetes"],
     },
   };

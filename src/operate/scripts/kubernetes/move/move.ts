@@ -131,6 +131,8 @@ function scriptedMove(
         ...moveCommands(installer, comparison, copies),
       ],
       back: ["on_end end_move", ...enterFolder(comparison, rebuild), "give_up"],
+      comparison,
+      rebuild,
       platforms: ["kubernetes"],
     },
   };

@@ -1,0 +1,40 @@
+/** Prepares a run of `apply` that upgrade.sh or move.sh has started. */
+
+import { editedReason } from "../../compiler/emit/stamp.ts";
+import {
+  contextOf,
+  hideRollbackMarker,
+  optionOf,
+  selectOutput,
+} from "../../operate/apply/procedures/launch.ts";
+import type { Launch } from "../../operate/scripts/launch.ts";
+import { type PlannedBuild, planBuild } from "../../review/guard/plan.ts";
+import { type Call, retyped } from "../command.ts";
+
+/** Returns the call with the options that the script stands for. */
+export function withLaunch(call: Call, launch: Launch): Call {
+  const [name = "", method = ""] = optionOf(launch).slice(2).split(" ");
+  const context = contextOf(call.host, launch);
+  const options = {
+    [name]: method,
+    yes: "",
+    ...(context !== undefined && { context }),
+    ...(launch.change.target === "compose" && { engine: "docker" }),
+  };
+  return { ...retyped(call, { options }), host: hideRollbackMarker(call.host) };
+}
+
+/** Returns the build of the script's cluster. With OVERWRITE=1, it may replace generated files that were edited. */
+export async function planLaunch(planned: PlannedBuild, launch: Launch): Promise<PlannedBuild> {
+  const refused = planned.plan.folders
+    .flatMap(({ states }) => states)
+    .filter(({ state }) => state === "refused");
+  const isForced =
+    planned.request.host.variable("OVERWRITE") === "1" &&
+    refused.length > 0 &&
+    refused.every(({ reason }) => reason === editedReason);
+
+  const request = isForced ? { ...planned.request, isForced } : planned.request;
+  const plan = isForced ? await planBuild(request) : planned.plan;
+  return { ...planned, request, plan: selectOutput(plan, launch) };
+}

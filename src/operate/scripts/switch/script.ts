@@ -1,0 +1,24 @@
+/** Writes the script that switches a cluster to the generated files after `milvusc import`. */
+
+import lock from "../../../compiler/emit/scripts/docker/lock.sh?raw";
+import lockGlobals from "../../../compiler/emit/scripts/docker/lock-globals.sh?raw";
+import unlock from "../../../compiler/emit/scripts/docker/unlock.sh?raw";
+import { type Library, linesOf, scriptText } from "../../../compiler/emit/scripts/library.ts";
+import {
+  renderJob,
+  type Script,
+  type ScriptPlace,
+  stampedScript,
+} from "../../../review/changes/procedures/script.ts";
+import functions from "./switch.sh?raw";
+
+export function renderScript(script: Script, place: ScriptPlace): string {
+  const library: Library = {
+    name: "compose",
+    scope: "each switch on Compose",
+    globals: [linesOf(lockGlobals)],
+    deletions: [linesOf(unlock)],
+    functions: [functions, lock].map(linesOf),
+  };
+  return stampedScript(scriptText(renderJob(script, place), script.isLocked ? [library] : []));
+}
