@@ -90,7 +90,7 @@ test("the GKE example names the ServiceAccount that Milvus gets", () => {
 });
 
 test.each([
-  ["tenants", "tenants"],
+  ["tenants", "environments"],
   ["standby", "standby"],
 ])("the manual shows the example %s as it is", (name, page) => {
   expect(readPage(page)).toContain(read(`${name}.mvs`).replace(/^(?:\/\/.*\n)+/, ""));

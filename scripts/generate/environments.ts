@@ -5,7 +5,7 @@ import { roleStatement } from "../../grammar/role-statements.ts";
 import { statements } from "../../grammar/vocabulary.ts";
 import { table } from "./pages.ts";
 
-export const environmentsPath = "docs/configure/inheritance.md";
+export const environmentsPath = "docs/configure/language.md";
 
 const top = "the cluster";
 

@@ -218,7 +218,7 @@ const doctor: Fields<Omit<Diagnosis, "diagnostics">> & Record<"version" | "diagn
   environment: "The cluster file's `environment`, if it's known.",
   diagnostics: "The problems, causes first, with the same fields as for [`check`](#check).",
   checks: [
-    "The result of each [health check](../troubleshoot/doctor-checks.md#health-checks).",
+    "The result of each [health check](../troubleshoot/doctor.md#health-checks).",
     { name: "The check's name.", ...result },
   ],
   gaps: ["The skipped checks that make `--strict` and `--before-drain` fail.", skippedCheck],

@@ -23,7 +23,7 @@ async function compared(one: string, other = one) {
 }
 
 test("the manual shows the table of its program", async () => {
-  const page = readFileSync("docs/configure/comparing.md", "utf8");
+  const page = readFileSync("docs/configure/sizes.md", "utf8");
   const [, program, line, table] =
     /```mvs\n(cluster small .*?)```.*?`milvusc compare (.*?)`.*?\n\n(\|.*?\n)(?:\n|$)/s.exec(page);
   expect(await compare(line.split(" "), { "rag.mvs": program })).toMatchObject({

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { check } from "../../src/index.ts";
 
-const path = "docs/configure/passes.md";
+const path = "docs/start/how-it-works.md";
 const unordered = {
   name: "compose.yaml",
   text: yamlOf({ standalone: "depends_on: [etcd, minio]" }),

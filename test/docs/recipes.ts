@@ -10,7 +10,6 @@ export const recipePages = [
   "moving-hosts",
   "moving-stores",
   "passwords",
-  "queue-disk",
   "stopping",
   "upgrades",
 ];
@@ -19,7 +18,7 @@ export const recipePages = [
 export const singleRecipes = {
   "Add query nodes": "scaling",
   "Give Milvus more memory": "scaling",
-  "Adopt the Milvus of `standalone_embed.sh`": "adopting",
+  "Take over from `standalone_embed.sh`": "existing-deployments",
   "Set a configuration key": "configuration",
   "Change Pulsar's retention": "queues",
   "Renew a certificate": "tls",

@@ -29,9 +29,9 @@ test.each(codes.split(/\s/))("%s is a code", async (code) => {
 });
 
 /** Each page, followed by the pages that some of its topics have moved to. */
-const pages = `adopting, application, apply state teams, backups restore, changes gitops-changes impact,
-checking-yaml fixing-yaml yaml-formats, compatibility, compose compose-networks compose-options linux-server,
-connecting, data-check, disks queue-disk, drain, editors, environments inheritance, existing-deployments,
+const pages = `adopting, application, apply state teams, backups restore, changes impact,
+checking-yaml yaml-formats, compatibility, compose compose-networks compose-options linux-server,
+connecting, data-check, disks, drain, editors, environments language, existing-deployments,
 gitops gitops-upgrades, groups, helm, high-availability, kubernetes external-access network-policies shared-clusters,
 language, monitoring, moving-data moving-hosts moving-stores, object-stores, offline, operator, other-tools,
 own-settings, passwords, podman, power-cuts, scripts, security authentication tls, sizes, standby, stopping, upgrades,
@@ -40,7 +40,7 @@ verification`;
 test.each(pages.split(/,\s/))("%s: the page leads to its topics", async (line) => {
   const [name = "", ...successors] = line.split(" ");
   const output = await explain(name);
-  expect(output).toMatch(/^# /m);
+  expect(output).toMatch(/^##? /m);
   expect(successors.filter((page) => !output.includes(`(milvusc explain ${page})`))).toEqual([]);
 });
 

@@ -322,7 +322,7 @@ ${site("west", ports.standby + 1, "standby-of east")}
 }
 
 export function embeddedPrograms(version) {
-  const [, { text }] = recipe("adopting", "Adopt the Milvus of `standalone_embed.sh`");
+  const [, { text }] = recipe("existing-deployments", "Take over from `standalone_embed.sh`");
   const adopted = replaced(
     forRelease(text, version),
     ["cluster milvus", "cluster live-embedded"],

@@ -185,7 +185,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 300_000);
 
   /** The blocks of the manual's page, with the address and the commit that it tells the reader to fill in. */
-  async function recipesWith(words: string, path = "docs/existing/git-hooks.md") {
+  async function recipesWith(words: string, path = "docs/existing/hooks-and-ci.md") {
     const page = readFileSync(join(root, path), "utf8")
       .replaceAll("https://git.example.com/tools/milvusc.git", `file://${milvuscRepository}`)
       .replaceAll("https://git.example.com/tools/milvusc", milvuscRepository)

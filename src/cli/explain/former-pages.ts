@@ -7,7 +7,19 @@ export interface Successor {
 }
 
 export const formerPages: Readonly<Record<string, Successor>> = {
+  adopting: { page: "existing-deployments", heading: "Take over from `standalone_embed.sh`" },
   autopilot: { page: "clouds", heading: "GKE Autopilot" },
+  comparing: { page: "sizes", heading: "Compare two clusters" },
+  "doctor-checks": { page: "doctor", heading: "What it checks" },
+  "fixing-yaml": { page: "checking-yaml", heading: "Fix the findings" },
+  "git-hooks": { page: "hooks-and-ci", heading: "Git hooks" },
+  "gitops-changes": { page: "impact" },
+  "gitops-releases": { page: "gitops", heading: "Use an existing GitOps release" },
+  inheritance: { page: "language", heading: "Inheritance" },
   lock: { page: "state", heading: "Unlock a cluster" },
+  passes: { page: "how-it-works", heading: "Validation passes" },
+  "queue-disk": { page: "disks", heading: "Manage the queue's disk" },
   removing: { page: "stopping", heading: "Remove a cluster" },
+  security: { page: "network-policies", heading: "Protect the other ports" },
+  tenants: { page: "environments", heading: "Run one cluster per tenant" },
 };
