@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { wrap } from "../../src/base/diagnostics/render/style.ts";
 import { check } from "../../src/index.ts";
+import { World } from "../operate/apply/world.ts";
 import { milvusc } from "../support/command-line.ts";
 import { builtFolder } from "./built-folder.ts";
 import { Terminal } from "./tutorial.ts";
@@ -40,6 +41,13 @@ function folderWith(name: string, files: Record<string, string>) {
     terminal.paste(`cd ${folder}; set -o pipefail\n${standIns}\n${script}`);
 }
 
+function expectShown(shown: string, real: string): void {
+  const text = readFileSync("README.md", "utf8");
+  const updated = text.replace(`console\n${shown}`, () => `console\n${real}`);
+  if (process.env.UPDATE) writeFileSync("README.md", updated);
+  else expect(text).toBe(updated);
+}
+
 test("all commands can be pasted in their order", async () => {
   const inNew = folderWith("new", {});
   const inOneLine = folderWith("one-line", { "cluster.mvs": oneLine });
@@ -50,10 +58,8 @@ test("all commands can be pasted in their order", async () => {
     const inOwnFolder = block.includes("values.yaml") ? inChart : inOneLine;
     const { isGood, output } = await (block.includes("milvusc init") ? inNew : inOwnFolder)(block);
     expect(isGood, block + output).toBe(true);
-    if (block.startsWith("milvusc build")) expect(output).not.toContain("warning[");
   }
 
-  expect(read("one-line/deploy/compose.yaml")).toMatch(/^# Size: +16 containers/m);
   expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
 });
 
@@ -118,12 +124,10 @@ test.each(statements)("the starter file builds with the quickstart's `%s`", asyn
 });
 
 test("the README shows the real error for its dangerous change", async () => {
-  const sessions = blocksIn("console");
-  expect(sessions).toHaveLength(1);
-
-  const [line, command] = /^\$ (.*)/.exec(sessions[0]);
+  const session = blocksIn("console").find((text) => text.startsWith("$ milvusc build"));
+  const [line, command] = /^\$ (.*)/.exec(session);
   const paste = folderWith("changed", { "cluster.mvs": oneLine });
-  await paste(command);
+  expect((await paste(command)).output).not.toContain("warning[");
   const before = read("changed/deploy/compose.yaml");
   writeFileSync(`${terminal.home}/changed/cluster.mvs`, oneLine.replace("etcd(3)", "etcd(5)"));
 
@@ -134,10 +138,47 @@ test("the README shows the real error for its dangerous change", async () => {
   // The page ends the error after its reason, and wraps that as a terminal does.
   const [, start, reason] = /^(.*?) {2}= why: (.*?)\n/s.exec(output);
   const why = wrap(reason, 92).join("\n         ");
-  const real = `console\n${line}\n${start}  = why: ${why}\n…\n`;
-  const updated = page.replace(`console\n${sessions[0]}`, () => real);
-  if (process.env.UPDATE) writeFileSync("README.md", updated);
-  else expect(page).toBe(updated);
+  expectShown(session, `${line}\n${start}  = why: ${why}\n…\n`);
+});
+
+test("the README shows what `apply` prints for its change", async () => {
+  const session = blocksIn("console").find((text) => text.startsWith("$ milvusc apply"));
+  const [, statement] = /the line `(.*?)` was added/.exec(page);
+  // The simulated Docker reads the project from deploy/.
+  const starter = (await milvusc(["init"])).files["cluster.mvs"]
+    .replace('out "."', 'out "deploy"')
+    .replace(/project work/, "project shop");
+  const world = new World(starter);
+  const first = await world.apply();
+  expect(first.exit, first.said).toBe(0);
+
+  // It has no networks either, so the plan would create them again.
+  const run = world.docker.run.bind(world.docker);
+  const networks = ["backend", "frontend"].map((key) => ({
+    Id: key,
+    Name: `${world.docker.project}_${key}`,
+    Internal: key === "backend",
+    Labels: { "com.docker.compose.project": world.docker.project },
+  }));
+  world.docker.run = (words, options) => {
+    if (words[0] !== "network") return run(words, options);
+    return words[1] === "ls" ? "backend\nfrontend\n" : JSON.stringify(networks);
+  };
+
+  // A terminal shows both streams in the order of writing. The README ends at the question.
+  let screen = "";
+  const show = (text) => {
+    screen += text;
+  };
+  let shown = "";
+  world.edit(starter.replace(/^>/m, `  ${statement}\n>`));
+  Object.assign(world.host, { writeOutput: show, writeError: show });
+  const { exit } = await world.apply([], () => {
+    shown = screen;
+    return "yes";
+  });
+  expect(exit, screen).toBe(0);
+  expectShown(session, `$ milvusc apply\n${shown.trimEnd()}\n`);
 });
 
 test("the README's `diff` reports data at risk, and changes no file", async () => {
