@@ -14,8 +14,11 @@ export async function openInstaller(
     return new (await import("./compose/installer.ts")).Compose(cluster, host);
 
   switch (built.view.target) {
-    case "helm":
-      return (await import("./helm/installer.ts")).openHelm(built, cluster);
+    case "helm": {
+      const helm = (await import("./helm/installer.ts")).openHelm(built, cluster);
+      if (!cluster.tools.environment.actsForOwner) return helm;
+      return await (await import("./helm/for-owner.ts")).openForOwner(helm, built, cluster);
+    }
     case "operator":
       return (await import("./kubernetes/operator.ts")).openOperator(built, cluster, host);
     default:

@@ -20,6 +20,9 @@ export async function createJob(task: Task, run: JobRun): Promise<Job | undefine
     return undefined;
   }
 
-  // Upgrades, rollbacks and deletions on Kubernetes
-  return undefined;
+  if (task.kind === "rolling upgrade")
+    return await (await import("./kubernetes/upgrade/rolling.ts")).createRollingJob(task, run);
+  if (task.kind === "delete-copy")
+    return await (await import("./kubernetes/upgrade/deletion.ts")).createDeletionJob(task, run);
+  return await (await import("./kubernetes/upgrade/job.ts")).createUpgradeJob(task, run);
 }

@@ -82,7 +82,8 @@ export function refuseRelease(
       },
     ];
 
-  if (!isPending(latest) || followsKilledRun) return managedRefusals(live);
+  if (!isPending(latest) || followsKilledRun)
+    return namespace.tools.environment.actsForOwner ? [] : managedRefusals(live);
   const undo =
     base === latest
       ? helmCommand(namespace, "uninstall")

@@ -28,7 +28,7 @@ import {
   listCandidates,
   sortLeftovers,
 } from "./pruning/leftovers.ts";
-import { foreignRefusals, managedRefusals } from "./refusals.ts";
+import { foreignRefusals, managedRefusals, withManagerMarks } from "./refusals.ts";
 import { awaitSteps, deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
 import { forgetCount, planUpdate, type Update } from "./updates.ts";
 
@@ -76,14 +76,18 @@ export async function readApplied(
   {
     passwords,
     owner = namespace.owner,
-  }: { readonly passwords?: unknown; readonly owner?: Owner } = {},
+    isRendered = false,
+  }: { readonly passwords?: unknown; readonly owner?: Owner; readonly isRendered?: boolean } = {},
 ): Promise<Applied> {
   const { tools, name } = namespace;
   const [live, candidates] = await Promise.all([
     findLive(namespace, wanted),
     listCandidates(namespace),
   ]);
-  const dryRun = await dryRunApply(tools, name, wanted, live.objects);
+  const marked = wanted.map((object) => withManagerMarks(object, findSame(live.objects, object)));
+  // The chart renders fields that Kubernetes doesn't know.
+  const options = isRendered ? ["--validate=false"] : [];
+  const dryRun = await dryRunApply(tools, name, marked, live.objects, ...options);
 
   const planned = wanted.flatMap((object) => {
     const current = findSame(live.objects, object);
@@ -111,7 +115,8 @@ export async function readApplied(
   const present = [...[...updates, ...orphaned].map((update) => update.before), ...live.unread];
   const absent = missing.filter((object) => !findSame(present, object));
   const before = assembleInstalled(present, absent, leftovers);
-  const owners = [...managedRefusals(live.objects), ...foreignRefusals(wanted, live.objects)];
+  const managers = tools.environment.actsForOwner ? [] : managedRefusals(live.objects);
+  const owners = [...managers, ...foreignRefusals(wanted, live.objects)];
   const leftTitles = leftovers.own.map(titleOf);
 
   return {

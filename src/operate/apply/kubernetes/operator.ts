@@ -142,7 +142,7 @@ async function readOperator(
   );
 }
 
-function resourceStep({ view, files, folder: cwd }: Built): Step {
+export function resourceStep({ view, files, folder: cwd }: Built): Step {
   const file = files[0]?.path ?? "";
   if (view.passwords === undefined) return commandStep(applyFile(file), cwd);
 

@@ -49,6 +49,19 @@ export function managerOf({ metadata }: KubeObject): string | undefined {
     : undefined;
 }
 
+/** Returns the object with the marks by which Argo CD or Flux knows its live namesake, so that they are no change. */
+export function withManagerMarks(wanted: KubeObject, live: KubeObject | undefined): KubeObject {
+  if (live === undefined || managerOf(live) === undefined) return wanted;
+
+  const add = (key: "labels" | "annotations") => {
+    const marks = Object.entries(live.metadata[key] ?? {}).filter(([name]) =>
+      /^argocd\.argoproj\.io\/|\.toolkit\.fluxcd\.io\//.test(name),
+    );
+    return marks.length > 0 && { [key]: { ...Object.fromEntries(marks), ...wanted.metadata[key] } };
+  };
+  return { ...wanted, metadata: { ...wanted.metadata, ...add("labels"), ...add("annotations") } };
+}
+
 export function managedRefusals(objects: readonly KubeObject[]): readonly Refusal[] {
   // A platform team may deploy the namespace, and leave what is in it to others.
   const managed = objects.filter((object) => object.kind !== "Namespace" && managerOf(object));

@@ -15,9 +15,9 @@ export type Annotations = Readonly<Record<string, string | null>>;
 const mostAttempts = 8;
 
 /**
- * Makes `request` for the present version of the object, and returns the object as it was. It does nothing if the object
- * is missing. The lock names the object first. Whoever takes the lock over touches that object, and the server then
- * refuses the request, which must name the version that it was given.
+ * Makes `request` for the present version of the object, and returns the object as it was. It does nothing if the
+ * object is missing. The lock names the object first. Whoever takes the lock over touches that object, and the server
+ * then refuses the request, which must name the version that it was given.
  */
 async function changeObject(
   site: Site,

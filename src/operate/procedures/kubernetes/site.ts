@@ -46,6 +46,8 @@ export interface Notes {
   /** The UID of each PVC that this run has checked, by its name. No other PVC of a store is deleted. */
   claims: ReadonlyMap<string, string | undefined>;
   readonly estimates: Estimate[];
+  /** Whether the run may have a pod, a spare or a snapshot to delete at its end. */
+  hasTrials?: boolean;
 }
 
 export interface Site {

@@ -115,7 +115,7 @@ export async function readIdentity(site: Site, sources: readonly Reference[]): P
   return `${uids.join(" ")} ${times.join(" ")}`;
 }
 
-/** Returns the PVCs with such a name, or NAME-N of a StatefulSet. That includes those of which only the spare is left. */
+/** Returns the PVCs with such a name, or NAME-N of a StatefulSet. It's enough if only the spare is left. */
 export async function listClaims(site: Site, names: readonly string[]): Promise<readonly string[]> {
   const { namespace, suffix } = site;
   const workloads = (await listWorkloads(site)).filter(isOwn);

@@ -18,6 +18,7 @@ import {
 
 const replicasKey = "milvusc/replicas";
 export const stoppedKey = "milvusc/stopped-for";
+export const pauseKey = "milvus.io/pause-reconcile";
 const notStopped = { [replicasKey]: null, [stoppedKey]: null };
 export const hourSeconds = 3600;
 
@@ -160,7 +161,10 @@ export async function awaitWorkloads(
   let progress: ReturnType<typeof progressOf> | undefined;
   const isReady = async (): Promise<boolean> => {
     progress = progressOf(namespace, workloads, await readRunning(namespace));
-    const { waiting } = progress;
+    const { waiting, causes } = progress;
+    const cause = causes.find(({ isPermanent }) => isPermanent);
+    if (cause) throw new Failure(`${cause.component} can't start: ${cause.reason}`);
+
     site.run.showAmount(waiting.length > 0 ? `waiting for ${listed(waiting)}` : "");
     return waiting.length === 0;
   };
@@ -184,6 +188,6 @@ export async function forgetStop(site: Site): Promise<void> {
 export async function pauseOperator(site: Site, isPaused: boolean): Promise<void> {
   if (site.own.installer !== "operator") return;
 
-  const annotations = { "milvus.io/pause-reconcile": isPaused ? "true" : null };
+  const annotations = { [pauseKey]: isPaused ? "true" : null };
   await patchObject(site, `milvus/${site.namespace.instance}`, annotations);
 }

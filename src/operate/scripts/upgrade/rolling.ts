@@ -129,7 +129,7 @@ function connectionsOf(deployment: Deployment): readonly string[] {
 }
 
 /** The roles of the cluster in the order in which they are replaced. */
-export function rolesOf({ resolved }: ClusterVersion): readonly RoleComponents[] {
+export function rolesOf({ resolved }: Pick<ClusterVersion, "resolved">): readonly RoleComponents[] {
   const all = milvusComponents(resolved.deployment);
   return upgradeOrder.flatMap((role) => {
     const components = all.filter((one) => one.role === role).map(({ name }) => name);
