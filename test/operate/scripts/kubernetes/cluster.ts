@@ -22,7 +22,7 @@ export function merged(old, patch) {
 }
 
 const claimsOf = (pod) =>
-  pod.spec.volumes.flatMap((one) => one.persistentVolumeClaim?.claimName ?? []);
+  (pod.spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? []);
 
 export class Cluster {
   objects = new Map();
@@ -45,11 +45,34 @@ export class Cluster {
     return this.objects.get(key) ?? refuse("NotFound", `${key} not found`);
   }
 
+  /** Returns the object with what its controller reports. Every rollout is over at once. */
+  withStatus({ rows, log, isOwned, ...object }) {
+    const { kind, metadata, spec } = object;
+    const count = spec?.replicas;
+    const isTrue = (type) => ({ type, status: "True" });
+    const observed = { observedGeneration: metadata.generation };
+    const rolledOut = {
+      ...observed,
+      replicas: count,
+      readyReplicas: count,
+      updatedReplicas: count,
+    };
+    const status = {
+      Deployment: rolledOut,
+      StatefulSet: rolledOut,
+      Job: { conditions: [isTrue("Complete")] },
+      Milvus: { ...observed, conditions: ["MilvusReady", "MilvusUpdated"].map(isTrue) },
+    }[kind];
+    const namespace = kind === "Namespace" ? undefined : "a";
+    return { apiVersion: "v1", status, ...object, metadata: { ...metadata, namespace } };
+  }
+
   create(given, isDryRun = false) {
     const object = structuredClone(given);
     const { kind, metadata, spec } = object;
     metadata.name ??= `${metadata.generateName}${this.#version}`;
     if (this.objects.has(keyOf(object))) refuse("AlreadyExists", `${keyOf(object)} already exists`);
+    if (kind === "StatefulSet" || kind === "Deployment") spec.replicas ??= 1;
     if (kind === "StatefulSet") spec.podManagementPolicy ??= "OrderedReady";
     if (kind === "PersistentVolumeClaim") {
       spec.storageClassName ??= "standard";
@@ -66,9 +89,13 @@ export class Cluster {
       uid: `uid${++this.#version}`,
       resourceVersion: `${this.#version}`,
       generation: 1,
+      creationTimestamp: new Date(Date.UTC(2026, 0, 1, 0, this.#version))
+        .toISOString()
+        .replace(".000", ""),
     });
     this.objects.set(keyOf(object), object);
-    if (kind === "Pod" && metadata.labels["milvusc/copy"]) this.#runTask(object);
+    if (kind === "Pod" && metadata.labels?.["milvusc/copy"]) this.#runTask(object);
+    else if (kind === "Pod" && metadata.name.startsWith("milvusc-trial-")) this.#pull(object);
     return object;
   }
 
@@ -124,7 +151,7 @@ export class Cluster {
     const owner =
       kind === "Deployment"
         ? { kind: "ReplicaSet", name: `${metadata.name}-5d8f7c` }
-        : { kind, name: metadata.name };
+        : { kind, name: metadata.name, uid: metadata.uid };
 
     const claimName = `data-${name}`;
     if (volumeClaimTemplates && !this.pvc(claimName))
@@ -144,6 +171,14 @@ export class Cluster {
         volumes,
       },
       status: {
+        phase: "Running",
+        containerStatuses: template.spec.containers.map(({ name }) => ({
+          name,
+          ready: !waiting,
+          started: true,
+          restartCount: 0,
+          state: { running: { startedAt: "2026-01-01T00:00:00Z" } },
+        })),
         conditions: [{ type: "Ready", status: waiting ? "False" : "True" }],
         initContainerStatuses: waiting?.map(({ name }) => ({ name, state: { running: {} } })),
       },
@@ -157,6 +192,17 @@ export class Cluster {
     const name = snapshot.spec.source.persistentVolumeClaimName;
     snapshot.rows = this.pvc(name).rows.slice(0, this.#isInUse(name) ? -1 : undefined);
     snapshot.status = { creationTime: "2026", readyToUse: true, restoreSize: "1Gi" };
+  }
+
+  /** The pod with which `apply` tries an image. */
+  #pull(pod) {
+    const state = { terminated: { reason: "Completed", exitCode: 0 } };
+    const containerStatuses = pod.spec.containers.map(({ name, image }) => ({
+      name,
+      imageID: image,
+      state,
+    }));
+    pod.status = { phase: "Succeeded", containerStatuses };
   }
 
   #runTask(pod) {

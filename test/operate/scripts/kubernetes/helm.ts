@@ -1,13 +1,13 @@
-/** Answers the scripts' calls of helm, with a chart of the roles, etcd and MinIO. Like Helm, it adopts no objects. */
+/** Answers the calls of helm, with a chart of the roles, etcd and MinIO. Like Helm, it adopts no objects. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { parse, stringify } from "yaml";
-import { keyOf, Refusal } from "./cluster.ts";
+import { keyOf, merged, Refusal } from "./cluster.ts";
 import { workload } from "./neighbours.ts";
 
 const options = Object.fromEntries(
-  "namespace version destination api-versions timeout f o"
+  "namespace version destination api-versions timeout repo f o"
     .split(" ")
     .map((name) => [name, { type: "string" }]),
 );
@@ -29,7 +29,12 @@ function role(component, image, claimName) {
     "app.kubernetes.io/name": "milvus",
     component,
   };
-  return workload("Deployment", `a-milvus-${component}`, labels, { image, claimName });
+  const object = workload("Deployment", `a-milvus-${component}`, labels, { image, claimName });
+  Object.assign(object.spec.template.spec.containers[0], {
+    name: component,
+    args: ["milvus", "run", component],
+  });
+  return object;
 }
 
 const distributedRoles = ["mixcoord", "streamingnode", "querynode", "datanode", "proxy"];
@@ -91,36 +96,53 @@ export function installOperator(cluster) {
   };
 }
 
+const helmMarks = {
+  metadata: {
+    labels: { "app.kubernetes.io/managed-by": "Helm" },
+    annotations: { "meta.helm.sh/release-name": "a", "meta.helm.sh/release-namespace": "a" },
+  },
+};
+
 const manifestOf = (values) =>
   render(values)
     .map((object) => `---\n${stringify(object, { aliasDuplicateObjects: false })}`)
     .join("");
 
 /** `cluster.release` has the values of the release, if any. Returns what helm prints, or throws a `Refusal`. */
-export function helm(cluster, args, folder) {
+export function helm(cluster, args, folder, input = "") {
   const { values: flags, positionals } = parseArgs({ args, options, strict: false });
   const [verb, subject, chart] = positionals;
 
   if (verb === "repo" || verb === "pull") {
-    if (cluster.stopped.size > 0 && !cluster.all("pod").some(isMilvus))
+    // A run gets its chart before it takes the lock, or at least before it stops Milvus.
+    const isLocked = cluster.objects.get("configmap/milvusc-lock-a")?.data.run;
+    if (
+      isLocked &&
+      cluster.stopped.size > 0 &&
+      !cluster.all("pod").some(isMilvus) &&
+      !cluster.hasChart
+    )
       throw new Error("the chart is fetched while Milvus is down");
+    cluster.hasChart = true;
     if (verb === "pull")
       writeFileSync(resolve(folder, flags.destination, `milvus-${flags.version}.tgz`), "");
     return "";
   }
 
-  if (verb === "get") {
+  if (verb === "version") return "v4.0.0";
+  if (verb === "get" || verb === "history") {
     if (cluster.release === undefined) throw new Refusal("Error: release: not found");
-    return (
-      { values: JSON.stringify(cluster.release), manifest: manifestOf(cluster.release) }[subject] ??
-      ""
-    );
+    const revision = { revision: 1, status: "deployed", chart: "milvus-5.0.19" };
+    if (verb === "history") return JSON.stringify([revision]);
+    if (subject === "metadata") return flags.output ? "{}" : "";
+    return subject === "values" ? JSON.stringify(cluster.release) : manifestOf(cluster.release);
   }
 
   readFileSync(resolve(folder, chart));
-  const values = parse(readFileSync(resolve(folder, flags.f), "utf8"));
+  const values = parse(flags.f === "-" ? input : readFileSync(resolve(folder, flags.f), "utf8"));
   if (verb === "template") return manifestOf(values);
   // Helm 4 notices foreign objects only when it is too late.
+  if (flags.output) return JSON.stringify({ manifest: manifestOf(values) });
   if (flags["dry-run"]) return `MANIFEST:\n${manifestOf(values)}`;
   if (
     cluster.release === undefined &&
@@ -129,7 +151,7 @@ export function helm(cluster, args, folder) {
     throw new Refusal("Error: invalid ownership metadata");
 
   cluster.release = values;
-  for (const object of render(values)) cluster.apply(object);
+  for (const object of render(values)) cluster.apply(merged(object, helmMarks));
   cluster.settle();
   return "";
 }

@@ -1,17 +1,24 @@
-/** Answers the scripts' calls of kubectl from a `Cluster`. An unknown call fails the test. */
+/** Answers the calls of kubectl from a `Cluster`. An unknown call fails the test. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { parse, parseAllDocuments, stringify } from "yaml";
+import { emittedResources } from "../../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
 import { keyOf, merged, Refusal, refuse } from "./cluster.ts";
 import { expand, sortedKeys } from "./jsonpath.ts";
 
 const withValue =
-  "context namespace type raw field-selector patch-file types from replicas o l f k p c".split(" ");
+  "context namespace type raw field-selector patch-file types from replicas container o l f k p c".split(
+    " ",
+  );
 const options = Object.fromEntries(withValue.map((name) => [name, { type: "string" }]));
 const parsed = new Map();
 
 function documentsIn(text) {
+  if (text.startsWith('{"')) {
+    const document = JSON.parse(text);
+    return document.kind === "List" ? document.items : [document];
+  }
   if (!parsed.has(text)) {
     // Objects in JSON follow each other without a separator.
     const documents = parseAllDocuments(text.replace(/^}\n(?={$)/gm, "}\n---\n"));
@@ -36,6 +43,7 @@ function kindOf(word) {
   const kind = word
     .toLowerCase()
     .replace(/\..*/, "")
+    .replace(/ies$/, "y")
     .replace(/(?<=ss|milvus)es$|(?<!milvu)s$/, "");
   return kind === "pvc" ? "persistentvolumeclaim" : kind;
 }
@@ -46,6 +54,8 @@ function isSelected({ metadata: { labels } }, selector) {
   return (selector?.split(/,(?![^(]*\))/) ?? []).every((term) => {
     const [, name, operator, values] = /^(\S+) (in|notin) \((.*)\)$/.exec(term) ?? [];
     if (operator) return values.split(",").includes(labels?.[name]) === (operator === "in");
+
+    if (!/[!=]/.test(term)) return labels?.[term] !== undefined;
 
     const [key, value] = term.replace("!", "").split("=");
     return labels?.[key] === value;
@@ -77,12 +87,30 @@ function keysOf({ cluster, words: [first, ...others], flags }) {
   if (names.length > 0) return names.map((name) => keyFor(`${first}/${name}`));
 
   const ofKinds = first.split(",").map(kindOf).flatMap(cluster.all);
-  return ofKinds.filter((object) => isSelected(object, flags.l)).map(keyOf);
+  return ofKinds.filter((object) => isSelected(object, flags.l ?? flags.selector)).map(keyOf);
+}
+
+/** milvusc asks for JSON, with the long option. */
+function printJson(cluster, objects, isList = false) {
+  const items = objects.map((object) => cluster.withStatus(object));
+  if (isList || items.length > 1) return JSON.stringify({ items });
+  return items.length === 0 ? "" : JSON.stringify(items[0]);
+}
+
+function getForProgram(request) {
+  const { cluster, words, flags, objects } = request;
+  const isList = !flags.f && words.length === 1 && !words[0].includes("/");
+  const found = (flags.f ? objects.map(keyOf) : keysOf(request)).flatMap((key) =>
+    flags["ignore-not-found"] ? (cluster.objects.get(key) ?? []) : cluster.get(key),
+  );
+  if (isList) found.sort((one, other) => keyOf(one).localeCompare(keyOf(other)));
+  return flags.output === "name" ? printed(found) : printJson(cluster, found, isList);
 }
 
 function get(request) {
   const { cluster, words, flags } = request;
   if (flags.raw) return JSON.stringify(cluster.get(rawKey(cluster, flags.raw)));
+  if (flags.output) return getForProgram(request);
   if (words[0] === "resourcequotas") return cluster.quota?.() ?? "";
   const isNamed = words[0].includes("/") || words.length > 1;
   const find = (key) =>
@@ -105,6 +133,9 @@ function patchedLocally(object, patch) {
 }
 
 function exec({ cluster, words, flags, input }) {
+  // Nothing here answers as Milvus or etcd would, so `apply` can't count the rows.
+  if (flags.container && words[1] !== "bash")
+    refuse("Forbidden", 'cannot create resource "pods/exec"');
   const pod = cluster.get(`pod/${words[0]}`);
   const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])];
   if (flags.c && !containers.some(({ name }) => name === flags.c))
@@ -124,7 +155,7 @@ function jobFrom({ cluster, words, flags }) {
     kind: "Job",
     metadata: { name: words[1] },
     spec,
-    status: { succeeded: 1 },
+    status: { succeeded: 1, conditions: [{ type: "Complete", status: "True" }] },
   };
 }
 
@@ -159,7 +190,13 @@ const verbs = {
   events() {},
   wait() {},
   rollout: ({ cluster, words }) => `${keyOf(cluster.get(keyFor(words[1])))} is rolled out\n`,
-  config: ({ words }) => (words[0] === "view" ? "https://127.0.0.1/proxy/" : "test\n"),
+  "api-resources": () => emittedResources.join("\n"),
+  config({ words, flags }) {
+    const server = "https://127.0.0.1/proxy/";
+    if (flags.output)
+      return JSON.stringify({ "current-context": "test", clusters: [{ cluster: { server } }] });
+    return words[0] === "view" ? server : "test\n";
+  },
   logs: ({ cluster, words }) =>
     words[0].startsWith("job/") ? "" : cluster.get(`pod/${words[0]}`).log,
   kustomize: ({ folder, words }) => kustomize(resolve(folder, words[0])),
@@ -168,16 +205,35 @@ const verbs = {
     if (flags.from && "dry-run" in flags) return printed(wanted, flags.o);
 
     const created = wanted.map((object) => cluster.create(object, "dry-run" in flags));
-    return printed(created, flags.o);
+    return flags.output
+      ? created.map((object) => printJson(cluster, [object])).join("\n")
+      : printed(created, flags.o);
   },
-  apply: ({ cluster, flags, objects }) =>
-    objects
-      .filter((one) => isSelected(one, flags.l))
-      .map((one) => cluster.apply(one, "dry-run" in flags))
-      .join(""),
+  replace({ cluster, objects: [object] }) {
+    cluster.patch(keyOf(object), { metadata: object.metadata, data: null });
+    cluster.patch(keyOf(object), { data: object.data });
+  },
+  apply({ cluster, words, flags, objects }) {
+    if (words[0] === "set-last-applied") return "";
+    const wanted = objects.filter((one) => isSelected(one, flags.l));
+    const lines = wanted.map((one) => cluster.apply(one, "dry-run" in flags));
+    if (!flags.output) return lines.join("");
+
+    const toStored = (one) => merged(cluster.objects.get(keyOf(one)), one);
+    return printJson(cluster, wanted.map(toStored), true);
+  },
   patch({ cluster, words, flags, folder, objects }) {
-    const patch = parse(flags.p ?? readFileSync(resolve(folder, flags["patch-file"]), "utf8"));
-    if (!flags.local) return cluster.patch(keysOf({ cluster, words, flags })[0], patch);
+    const patch = (flags.p?.startsWith('{"') ? JSON.parse : parse)(
+      flags.p ?? readFileSync(resolve(folder, flags["patch-file"]), "utf8"),
+    );
+    if (!flags.local) {
+      const keys = keysOf({ cluster, words, flags });
+      // Only `milvusc apply` sends a list of operations to the server.
+      const toMerge = (key) =>
+        Array.isArray(patch) ? patchedLocally(structuredClone(cluster.get(key)), patch) : patch;
+      for (const key of keys) cluster.patch(key, toMerge(key), "dry-run" in flags);
+      return flags.output ? printJson(cluster, [cluster.get(keys[0])]) : "";
+    }
     return printed(
       objects.map((one) => patchedLocally(one, patch)),
       flags.o,
@@ -191,6 +247,7 @@ const verbs = {
     for (const key of keysOf(request)) request.cluster.patch(key, { metadata: { annotations } });
   },
   delete({ cluster, words, flags, objects }) {
+    if ("dry-run" in flags) return;
     if (flags.raw) return cluster.delete(rawKey(cluster, flags.raw), objects[0].preconditions);
     for (const key of [...keysOf({ cluster, words, flags }), ...objects.map(keyOf)])
       if (cluster.objects.has(key)) cluster.delete(key);
@@ -205,6 +262,7 @@ export function kubectl(cluster, args, folder = ".", input = "") {
     flags.f && (flags.f === "-" ? input : readFileSync(resolve(folder, flags.f), "utf8"));
   const objects = documentsIn(flags.k ? kustomize(resolve(folder, flags.k)) : (file ?? ""));
   try {
+    if (!(verb in verbs)) throw new Error(`kubectl ${args.join(" ")}`);
     return verbs[verb]({ cluster, words, flags, folder, input, objects }) ?? "";
   } finally {
     if (verb !== "get") cluster.settle();

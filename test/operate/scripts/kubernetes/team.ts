@@ -1,4 +1,4 @@
-/** People with checkouts of one program, who run the real scripts against one `Cluster` with rows. */
+/** People with checkouts of one program, who run milvusc and its scripts against one `Cluster` with rows. */
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -15,6 +15,7 @@ import { Cluster, Refusal } from "./cluster.ts";
 import { helm, installOperator } from "./helm.ts";
 import { kubectl } from "./kubectl.ts";
 import { Neighbours } from "./neighbours.ts";
+import { Program } from "./program.ts";
 
 export const program = (settings = "", stores = "etcd, minio") =>
   on("k8s", settings, `storage ${stores}`)
@@ -36,6 +37,7 @@ const standIns = {
   milvusc: `#!/bin/sh
     for last; do :; done
     case $* in
+      apply*) shift; exec milvusc-apply "$@" ;;
       upgrade*) mkdir -p "\${last%/*}"; cp ../upgrade.sh "$last" ;;
       *--stage*) mkdir -p "$last" && cp staged/deploy/* "$last" ;;
       *) cp upgraded/deploy/* deploy ;;
@@ -75,6 +77,7 @@ export class Team {
     const bin = join(team.root, "bin");
     writeFiles(bin, { ...standIns, ...(asOnMac && { sh: '#!/bin/sh\nexec bash "$@"' }) });
     symlinkSync(join(import.meta.dirname, "kubectl.sh"), join(bin, "kubectl"));
+    symlinkSync(join(import.meta.dirname, "milvusc.sh"), join(bin, "milvusc-apply"));
     if (asOnMac) symlinkSync(oldestAwk, join(bin, "awk"));
     return team;
   }
@@ -122,6 +125,11 @@ export class Team {
     return folder;
   }
 
+  /** A new checkout of a cluster file, with the generated files of `builtText`. */
+  async clone(text, builtText = text) {
+    return this.checkout({ ...(await built(builtText)), "cluster.mvs": text });
+  }
+
   /** A new checkout with move.sh. */
   async move(after = fastEtcd, before = program()) {
     return this.checkout((await scriptedPlainly(before, after)).files, await built(after));
@@ -144,43 +152,90 @@ export class Team {
   }
 
   /**
-   * Before each request, `intercept(text, process)` may wait, change the cluster, or return what becomes of the request:
-   * `refused`, `lost` if only its answer is, or `killed`. After each, every store must have a complete copy,
-   * and the neighbours must be unchanged.
+   * Runs a shell command, or `[VARIABLE=VALUE…] milvusc apply WORD…`. Before each request, `intercept(text, process)` may
+   * wait, change the cluster, or return what becomes of the request: `refused`, `lost` if only its answer is, `killed`,
+   * or `killed afterwards`. `process.kill()` is Ctrl-C. After each request, every store must have a complete copy, and
+   * the neighbours must be unchanged.
    */
   async run(folder, command, intercept = () => undefined) {
     const ran = { output: "", requests: [] };
-    const problems = [];
-    const kill = () => process.kill(-child.pid, "SIGKILL");
-    const answer = async ([cwd, input, ...args]) => {
-      const text = `${args.join(" ").replace(/--(?:context|namespace) \w+ /g, "")} ${input}`;
+    let [child, program] = [undefined, undefined];
+    let interrupted = Promise.withResolvers();
+    const running = {
+      kill() {
+        if (program === undefined) return child.kill();
+        program.interrupt();
+        interrupted.resolve("refused");
+        interrupted = Promise.withResolvers();
+      },
+      get pid() {
+        return child.pid;
+      },
+    };
+    const kill = () => {
+      program?.kill();
+      if (child) process.kill(-child.pid, "SIGKILL");
+    };
+
+    const answer = async (cwd, input, args) => {
+      const text = `${args.join(" ").replace(/--(?:(?:kube-)?context|namespace)[ =]\w+ /g, "")} ${input}`;
       ran.requests.push(text);
-      const fate = await intercept(text, child);
+      // A request that hangs ends with Ctrl-C.
+      const fate = await Promise.race([interrupted.promise, intercept(text, running)]);
       if (fate === "killed") kill();
       if (fate === "killed" || fate === "refused")
         throw new Refusal("Error from server (Forbidden): injected");
-      const printed =
-        args[0] === "helm"
-          ? helm(this.cluster, args.slice(1), cwd)
-          : kubectl(this.cluster, args, cwd, input);
-      this.#checkCopies(text);
-      this.neighbours.check(text);
-      if (fate === "lost") throw new Refusal("Unable to connect to the server: EOF");
-      return printed;
+      try {
+        const printed =
+          args[0] === "helm"
+            ? helm(this.cluster, args.slice(1), cwd, input)
+            : kubectl(this.cluster, args, cwd, input);
+        this.#checkCopies(text);
+        this.neighbours.check(text);
+        if (fate === "lost") throw new Refusal("Unable to connect to the server: EOF");
+        return printed;
+      } finally {
+        if (fate === "killed afterwards") kill();
+      }
     };
+    const runApply = async (cwd, assignments, words) => {
+      const pairs = assignments.map((line) => line.split(/=(.*)/s).slice(0, 2));
+      const variables = { WAIT: "3", ...Object.fromEntries(pairs) };
+      const reply = (question) => this.#reply(question, folder);
+      program = new Program({ folder, cwd, variables, answer, reply });
+      const { status, output } = await program.run(words);
+      ran.output += output;
+      program = undefined;
+      return status;
+    };
+
+    const [, variables, words] = /^((?:\w+=\S* )*)milvusc apply\b(.*)/.exec(command) ?? [];
+    if (words !== undefined) {
+      ran.status = await runApply(folder, variables.split(" "), words.split(" ").filter(Boolean));
+      return ran;
+    }
+
+    const problems = [];
+    const answering = [];
     const server = createServer((socket) => {
       let call = "";
       const reply = (status, text) => socket.end(`${status} ${Buffer.byteLength(text)}\n${text}`);
-      socket.on("error", () => socket.destroy());
-      socket.on("data", async (data) => {
-        call += data;
-        if (!call.endsWith("\0end of call\0")) return;
+      const respond = async ([cwd, input, ...args]) => {
         try {
-          reply(0, await answer(call.split("\0").slice(0, -2)));
+          if (args[0] === "milvusc")
+            reply(await runApply(cwd, input.split("\n"), args.slice(1)), "");
+          else reply(0, await answer(cwd, input, args));
         } catch (error) {
           if (!(error instanceof Refusal)) problems.push(error);
           reply(1, `${error.message}\n`);
         }
+      };
+      socket.on("error", () => socket.destroy());
+      socket.on("data", (data) => {
+        call += data;
+        if (!call.endsWith("\0end of call\0")) return;
+        const response = respond(call.split("\0").slice(0, -2));
+        if (program) answering.push(response);
       });
     });
     await once(server.listen(0, "127.0.0.1"), "listening");
@@ -190,7 +245,7 @@ export class Team {
       WAIT: "3",
       STAND_IN_PORT: server.address().port,
     };
-    const child = spawn("/bin/sh", ["-c", `exec env ${command} 2>&1 </dev/null`], {
+    child = spawn("/bin/sh", ["-c", `exec env ${command} 2>&1 </dev/null`], {
       cwd: folder,
       env,
       detached: true,
@@ -199,9 +254,23 @@ export class Team {
       ran.output += data;
     });
     [ran.status] = await once(child, "close");
+    // The signal that has ended the script has reached milvusc too.
+    if (program) running.kill();
+    await Promise.all(answering);
     server.close();
     if (problems.length > 0) throw new Error(ran.output, { cause: problems[0] });
     return ran;
+  }
+
+  /** The user agrees to everything. The owner of a parent chart upgrades it when asked to. */
+  #reply(question, folder) {
+    if (question.includes("with its own chart"))
+      helm(
+        this.cluster,
+        ["upgrade", "a", "values.yaml", "-f", "values.yaml"],
+        join(folder, "deploy"),
+      );
+    return "yes";
   }
 
   async succeed(folder, command, intercept) {
@@ -263,4 +332,5 @@ export function at(pattern, fate) {
 }
 
 export const deletingEtcd = /^delete --raw \S*claims\/data-etcd-0 /;
-export const creatingEtcd = /^create -f - --field-manager=\S+ api.*name: data-etcd-0\n/s;
+export const creatingEtcd =
+  /^create -f - --field-manager=\S+ (?:api.*name: data-etcd-0\n|\S+ \{.*"metadata":\{"name":"data-etcd-0")/s;
