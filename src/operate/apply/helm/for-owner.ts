@@ -28,8 +28,7 @@ export async function openForOwner(
   namespace: Namespace,
 ): Promise<Installer> {
   const { hasParent } = built.view;
-  const release = hasParent ? undefined : await readRelease(namespace);
-  if (release !== undefined && release.latest.status !== "uninstalled") return helm;
+  if (!hasParent && (await readRelease(namespace)).release !== undefined) return helm;
 
   const { subject, tools, lock, records, secrets } = helm;
   const preflight = createPreflight(namespace, built);
