@@ -15,10 +15,8 @@ export async function createJob(task: Task, run: JobRun): Promise<Job | undefine
     return new (await import("./docker/upgrade.ts")).ComposeUpgrade(task, run, cluster);
   }
 
-  if (task.kind === "move") {
-    // Migrations on Kubernetes, and from Compose
-    return undefined;
-  }
+  if (task.kind === "move")
+    return new (await import("./kubernetes/move/job.ts")).NamespaceMove(task, run);
 
   if (task.kind === "rolling upgrade")
     return await (await import("./kubernetes/upgrade/rolling.ts")).createRollingJob(task, run);

@@ -13,6 +13,7 @@ export async function closeSite(
   site: Site,
   hasFailed: boolean,
   cleanUp: (site: Site) => Promise<void>,
+  isMilvusHere = true,
 ): Promise<void> {
   const { lock, run } = site;
   const { output } = run.session;
@@ -27,7 +28,7 @@ export async function closeSite(
     warn(`this run may still hold the lock. If the next run says so, set TAKE_OVER=${lock.run}.`);
 
   // After an installation, `apply` says more than this.
-  if (lock.isHeld && (hasFailed || run.script !== undefined))
+  if (isMilvusHere && lock.isHeld && (hasFailed || run.script !== undefined))
     run.print(`Milvus ${await describeMilvus(site)}.`);
 }
 
