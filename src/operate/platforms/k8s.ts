@@ -12,8 +12,8 @@ import type {
 import { type Commands, indented } from "../../review/changes/shell.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
-import { adoptWith } from "../scripts/kubernetes/move/adopt.ts";
-import { moveWith } from "../scripts/kubernetes/move/move.ts";
+import { planAdoption } from "../scripts/kubernetes/move/adopt.ts";
+import { planMove } from "../scripts/kubernetes/move/move.ts";
 import { ownNames, restartTogether } from "../scripts/kubernetes/own-workloads.ts";
 import {
   deleteOwnClaims,
@@ -58,8 +58,8 @@ export const platform: Platform = {
   droppedCounts,
   deletions,
   remove: removal,
-  move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
-  adopt: (comparison, source, rebuild) => adoptWith(platform.start, comparison, source, rebuild),
+  move: planMove,
+  adopt: planAdoption,
   restartTogether,
   recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
   forget: (view) => `${kubectl(view)} delete configmap data-check`,

@@ -12,7 +12,7 @@ import { type Commands, indented, refuse } from "../../review/changes/shell.ts";
 import { listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
-import { moveWith } from "../scripts/kubernetes/move/move.ts";
+import { planMove } from "../scripts/kubernetes/move/move.ts";
 import { ownWorkloads, restartTogether } from "../scripts/kubernetes/own-workloads.ts";
 import {
   deleteOwnClaims,
@@ -69,7 +69,7 @@ export const platform: Platform = {
     ),
   deletions,
   remove,
-  move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
+  move: planMove,
   restartTogether,
   recreate: orphanOwners,
   whyNotRecreated,

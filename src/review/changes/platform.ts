@@ -77,10 +77,8 @@ export interface Platform {
   forget?(view: View): string;
   /** Copies the data to where the new files expect it, or says why only a backup can move it. */
   move?(comparison: Comparison, rebuild: Rebuild): Step | ProcedureObstacle;
-  /** How another platform reads the data of this one. */
-  source?(view: View): MoveSource;
-  /** Copies the data from another platform, or says why only a backup can move it. */
-  adopt?(comparison: Comparison, source: MoveSource, rebuild: Rebuild): Step | ProcedureObstacle;
+  /** Copies the data from Docker Compose, or says why only a backup can move it. */
+  adopt?(comparison: Comparison, rebuild: Rebuild): Step | ProcedureObstacle;
   readonly upgrade: Upgrading;
   /** Missing if the platform cannot start a new container beside the old one. */
   readonly rolling?: Rolling;
@@ -95,16 +93,6 @@ export interface ForeignStore {
   readonly network: string;
   /** A service of a Compose project, or else a container. */
   readonly other: { readonly project: string | undefined; readonly name: string };
-}
-
-/** The platform that a cluster leaves. */
-export interface MoveSource {
-  /** The programs that the commands need on the PATH. */
-  readonly programs: readonly string[];
-  /** Its library has the shell functions `source_…`, as in src/operate/scripts/docker/source.sh. */
-  readonly platform: ScriptPlatform;
-  /** Defines what these functions need for one cluster. */
-  readonly setup: Commands;
 }
 
 /** An upgrade that replaces the roles one by one while Milvus runs. */

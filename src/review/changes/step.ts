@@ -42,11 +42,6 @@ export interface MoveScript {
   readonly comparison: Comparison;
   /** The build that writes the new files. */
   readonly rebuild: Rebuild;
-  readonly out?: string;
-  readonly variables?: Commands;
-  commands?(hash: string, all: readonly string[]): Commands;
-  readonly back?: Commands;
-  readonly platforms?: readonly ScriptPlatform[];
 }
 
 /** These commands call the functions of src/operate/scripts/switch/switch.sh. */

@@ -46,7 +46,6 @@ export const platform: Platform = {
   forget: (view) =>
     `${toolText("docker", view.context)} compose run --rm ${dataCheckOf(view)} 'rm -f /data/is'`,
   move,
-  source: () => ({ programs: [], platform: "compose", setup: [] }),
   upgrade,
 };
 

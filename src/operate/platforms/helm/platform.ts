@@ -9,8 +9,7 @@ import type { View } from "../../../compiler/read/view.ts";
 import type { Platform, RoleComponents } from "../../../review/changes/platform.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
-import { chartMemberMove } from "../../scripts/kubernetes/move/chart.ts";
-import { moveWith } from "../../scripts/kubernetes/move/move.ts";
+import { planMove } from "../../scripts/kubernetes/move/move.ts";
 import {
   chartDeployments,
   ownNames,
@@ -55,8 +54,7 @@ export const platform: Platform = {
       stop: [...uninstall(view), ...deleteOwnObjects(view, listRemovable(view, context.staying))],
       erase: deleteOwnClaims(view),
     }),
-  move: (comparison, rebuild) =>
-    moveWith({ ...installer, memberMove: chartMemberMove }, comparison, rebuild),
+  move: planMove,
   restartTogether,
   recreate: orphanOwners,
   upgrade: {

@@ -11,7 +11,7 @@ import lock from "../../../compiler/emit/scripts/kubernetes/lock.sh?raw";
 import unlock from "../../../compiler/emit/scripts/kubernetes/unlock.sh?raw";
 import { type Library, linesOf } from "../../../compiler/emit/scripts/library.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
-import { objectCopyFunction, printedBy, sharedFunctions, sharedGlobals } from "../shell/shared.ts";
+import { sharedFunctions, sharedGlobals } from "../shell/shared.ts";
 import admission from "./copy/admission.sh?raw";
 import changes from "./copy/changes.sh?raw";
 import checks from "./copy/checks.sh?raw";
@@ -24,21 +24,12 @@ import trials from "./copy/trials.sh?raw";
 import workloads from "./copy/workloads.sh?raw";
 import deletions from "./deletions.sh?raw";
 import globals from "./globals.sh?raw";
-import adopt from "./move/adopt.sh?raw";
-import bucketTasks from "./move/bucket-tasks.sh?raw";
-import chart from "./move/chart.sh?raw";
-import expected from "./move/expected.sh?raw";
-import members from "./move/members.sh?raw";
-import move from "./move/move.sh?raw";
-import receive from "./move/receive.sh?raw";
-import resize from "./move/resize.sh?raw";
 import upgradeChecks from "./upgrade/checks.sh?raw";
 import course from "./upgrade/course.sh?raw";
 import snapshots from "./upgrade/snapshots.sh?raw";
 import steps from "./upgrade/steps.sh?raw";
 
 export function kubernetesLibrary(): Library {
-  const forMoves = [move, expected, resize, members, chart, adopt, receive];
   const forUpgrades = [course, steps, upgradeChecks, snapshots];
   const forBoth = [spares, trials, admission, checks, drift, release, ownership, workloads, pods];
 
@@ -48,11 +39,10 @@ export function kubernetesLibrary(): Library {
     globals: [linesOf(globals), sharedGlobals()],
     deletions: [deletions, unlock].map(linesOf),
     functions: [
-      ...[...forMoves, ...forUpgrades, ...forBoth].map(linesOf),
+      ...[...forUpgrades, ...forBoth].map(linesOf),
       inheritedPodFields(),
       ...[changes, lock].map(linesOf),
       ...sharedFunctions(),
-      printedBy("bucket_tasks", [...linesOf(bucketTasks), "", ...objectCopyFunction()]),
     ],
   };
 }

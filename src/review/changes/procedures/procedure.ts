@@ -53,11 +53,8 @@ export function moveFor(
     disks.some(({ kind }) => kind === "none"),
   );
   if (diskless) return { reason: `${diskless.product} has no volume` };
-  const source = oldPlatform.source?.(before);
-  const move =
-    before.target === after.target
-      ? platform.move?.(comparison, rebuild)
-      : source && platform.adopt?.(comparison, source, rebuild);
+  const adopt = before.target === "compose" ? platform.adopt : undefined;
+  const move = (before.target === after.target ? platform.move : adopt)?.(comparison, rebuild);
   if (move === undefined)
     return { reason: `milvusc has no migration from ${oldPlatform.name} to ${platform.name}` };
   if (!isStep(move)) return move;

@@ -24,6 +24,7 @@ export class NamespaceMove implements Job {
   readonly #task: MoveTask;
   readonly #site: Site;
   #course: Migration | Adoption | undefined;
+  #canGoBack = false;
 
   constructor(task: MoveTask, run: JobRun) {
     const { before, after } = task.comparison;
@@ -62,18 +63,18 @@ export class NamespaceMove implements Job {
   async close(hasFailed: boolean): Promise<void> {
     const site = this.#site;
     const course = this.#course;
-    let canGoBack = false;
     const cleanUp = async (cleaning: Site): Promise<void> => {
-      canGoBack = hasFailed && (await findObstacleToBack(cleaning)) === undefined;
+      this.#canGoBack = hasFailed && (await findObstacleToBack(cleaning)) === undefined;
       await (course ? course.cleanUp(cleaning) : deleteSpares(cleaning, "unfinished"));
     };
 
     const source = this.#findSource();
     await closeSite(site, hasFailed, cleanUp, source === undefined);
     await source?.close();
+  }
 
-    if (canGoBack && site.lock.data.unfinished && site.run.script !== undefined)
-      site.run.print(`To abandon the migration, run: ${site.run.script} back`);
+  canGoBack(): boolean {
+    return this.#canGoBack;
   }
 
   #isFromCompose(): boolean {
