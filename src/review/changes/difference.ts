@@ -53,7 +53,7 @@ import type { KeptNodes, ReportedRemoval, ReportedSize } from "./reported.ts";
 import { withRoomEffects } from "./room-effects.ts";
 import { withSearchEffects } from "./searches.ts";
 import type { Rebuild } from "./shell.ts";
-import { findHarmlessScripts, type ViewWithFiles } from "./start-scripts.ts";
+import { findHarmlessScripts, type ViewWithFiles, withScriptedDisks } from "./start-scripts.ts";
 import type { Step } from "./step.ts";
 import { patchedGraceIn } from "./stop-times.ts";
 import { allData } from "./subject.ts";
@@ -226,8 +226,8 @@ async function compareCluster(
   const harmlessReasons = [...new Set(reasons.map(({ why }) => why))];
   const platform = await loadPlatform(after.entry);
   const { comparison, changes: viewChanges } = compareViews(
-    old.value,
-    now.value,
+    withScriptedDisks(sides[0]),
+    withScriptedDisks(sides[1]),
     platform,
     [...harmlessReasons, ...findHarmlessScripts(...sides)],
     listChangedValues,
@@ -321,7 +321,10 @@ export function asDeleted(difference: Difference): Difference {
     message: "this change deletes the deployment's files",
     causes: [],
   };
-  const change = changeOf(deletedDeployment, found);
+  const why =
+    "The containers will keep running, with no files to start them on the same data again.";
+  const isCompose = difference.target === "compose";
+  const change = { ...changeOf(deletedDeployment, found), ...(isCompose && { why }) };
   return { ...difference, rank: "data", note: undefined, changes: [change] };
 }
 

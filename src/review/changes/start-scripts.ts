@@ -3,9 +3,9 @@
  * and then starts the server with its folder written out. The folders of both sides can then be compared as usual.
  */
 import { programOf } from "../../compiler/read/cluster/commands.ts";
-import { mountOf } from "../../compiler/read/paths.ts";
+import { isWithin, mountOf, normalPath } from "../../compiler/read/paths.ts";
 import { currentText } from "../../compiler/read/value.ts";
-import { unreadReasonsOf, type View, type Workload } from "../../compiler/read/view.ts";
+import { type Disk, unreadReasonsOf, type View, type Workload } from "../../compiler/read/view.ts";
 import { keyWeight } from "./harmless.ts";
 
 /** A view, and the text of a file by its path from the view's main file. */
@@ -42,12 +42,34 @@ export function findHarmlessScripts(
     );
     // The reader only takes the data folder from a script that stands in the command.
     const isComparable = starts.every(
-      ({ line, isInFile }) =>
-        !isInFile || starts.every((other) => other.isInFile && other.line === line),
+      ({ line, isInFile }) => !isInFile || starts.every((other) => other.line === line),
     );
     return starts.length > 0 && isComparable && starts.every(({ line }) => line !== undefined);
   };
   return reasons.filter(({ cause }) => isHarmless(cause?.subject)).map(({ why }) => why);
+}
+
+/**
+ * If a store starts from a script in a file, the reader takes all that it mounts for data. This keeps only the mounts
+ * that have to do with a folder in the script's last line.
+ */
+export function withScriptedDisks(files: ViewWithFiles): View {
+  const { view } = files;
+  const mayHoldData = ({ workload, path }: Disk): boolean => {
+    const server = view.workloads.find(({ name }) => name === workload);
+    const line = server && scriptFileOf(server, files) && startLineOf(server, files);
+    // MINIO_VOLUMES overrides the arguments.
+    if (!line || !/^server [^{]*$/.test(line) || server?.variables.has("MINIO_VOLUMES"))
+      return true;
+    const folders = line.match(/(?<![\w:/])\/\S*/g) ?? [];
+    return folders
+      .map(normalPath)
+      .some((folder) => isWithin(folder, path) || isWithin(path, folder));
+  };
+
+  if (view.stores.every(({ disks }) => disks.every(mayHoldData))) return view;
+  const stores = view.stores.map((store) => ({ ...store, disks: store.disks.filter(mayHoldData) }));
+  return { ...view, stores };
 }
 
 /** Returns the arguments with which the server starts. Undefined if a script before that might move its data. */

@@ -36,6 +36,46 @@ describe("MinIO gains a start script", () => {
   ]);
 });
 
+describe("MinIO's script is in a file, next to a folder of pictures", () => {
+  const start = "mc cp --recursive /icons/ local/icons/ &\nexec minio server /data\n";
+  const withMounts = (command: string, mounts: string) =>
+    compose.replace("command: minio server /data", command).replace('"./minio:/data"', mounts);
+  const mounts = '"./minio:/data", "./icons:/icons"';
+  const inline = (text: string, own = mounts): Edits => ({
+    "compose.yaml": withMounts(`entrypoint: [sh, -c, ${JSON.stringify(text)}]`, own),
+    "start.sh": null,
+  });
+  const files = {
+    "compose.yaml": withMounts("entrypoint: [sh, /start.sh]", `${mounts}, "./start.sh:/start.sh"`),
+    "start.sh": start,
+  };
+
+  expectCases(files, [
+    ["the script moves into the command", inline(start), "passes"],
+    ["and gets another folder", inline(start.replace("/data", "/icons")), "unknown-data"],
+    ["and the data moves", inline(start, mounts.replace("./minio", "./new")), "moved-volume"],
+    ["the pictures move", { "compose.yaml": ["./icons:", "./art:"] }, "passes"],
+    ["the data moves", { "compose.yaml": ["./minio:", "./new:"] }, "moved-volume"],
+  ]);
+});
+
+describe("the image of Milvus comes from a required variable, and its command from a script", () => {
+  const service = compose.replace(/milvusdb\/milvus:[\w.]+/, '"$${MILVUS_IMAGE:?set it}"');
+  const files = {
+    "compose.yaml": service.replace(
+      "command: [milvus, run, standalone]",
+      "entrypoint: [sh, /start.sh]",
+    ),
+  };
+
+  test("it is still found", async () => {
+    expect(files["compose.yaml"]).not.toMatch(/milvus, run|milvusdb/);
+    const { changes } = await diffOf(files, { "compose.yaml": ["./etcd:", "./new:"] });
+    expect(changes).not.toEqual([]);
+    expect(changes.map(({ code }) => code)).not.toContain("deleted-deployment");
+  });
+});
+
 describe("etcd has a script that can't be read, and the env_file is missing", () => {
   const start = "mc mb local/icons &\nexec minio server /data\n";
   const files = {
@@ -62,7 +102,7 @@ describe("etcd has a script that can't be read, and the env_file is missing", ()
       { "start.sh": ["mc mb", "sleep 1; mc mb"] },
       "passes",
     ],
-    ["its script moves into the command", inline(start), "unknown-data"],
+    ["its script moves into the command", inline(start), "passes"],
     ["and gets another folder", inline(start.replace("/data", "/data/new")), "unknown-data"],
     ["its file gets another folder", { "start.sh": ["/data", "/data/new"] }, "unknown-data"],
     [

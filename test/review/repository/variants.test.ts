@@ -55,6 +55,18 @@ describe("files that move no data", () => {
   ]);
 });
 
+describe("a whole stack with another database under Milvus's name", () => {
+  const app = "app: {image: shop}";
+  const stack = services(
+    `milvus: {image: "pgvector/pgvector:1", environment: {A: b}, volumes: [./pg:/data]}, ${app}`,
+  );
+
+  expectCases({ "compose.milvus.yml": compose, "compose.pg.yml": stack }, [
+    ["gets another image", { "compose.pg.yml": ["pgvector:1", "pgvector:2"] }, "passes"],
+    ["moves its data", { "compose.pg.yml": ["./pg:", "./sql:"] }, "passes"],
+  ]);
+});
+
 test("an edit of the base is reported and accepted once", async () => {
   const files = { "docker-compose.yml": compose, [prod]: movesObjects };
   const edit = { "docker-compose.yml": ["./etcd:", "./meta:"] };

@@ -152,7 +152,8 @@ export function identify(
   const byProgram = productNamed(program);
   const byImage = productNamed(currentText(image));
   const byName = productNames.includes(own) ? own : undefined;
-  const running = byImage ?? byProgram ?? byName;
+  const byVariable = /^\$\{MILVUS_IMAGE\}(?::|$)/.test(currentText(image)) ? "milvus" : undefined;
+  const running = byImage ?? byProgram ?? byVariable ?? byName;
   // `storage minio` may have Silo's image, and `storage silo` has MinIO's command.
   const product = isSameFamily(byName, running) && !isRenamed ? byName : running;
   const isServer = byProgram !== undefined && /^(?:-|server$|standalone$)/.test(process);

@@ -31,7 +31,8 @@ export function amends(file: View, base: View): boolean {
 
   // Another stack, with services of its own, may well have a MinIO of the same name.
   const isOtherStack =
-    services.some(([name]) => !isInBase(name)) &&
+    (services.some(([name]) => !isInBase(name)) ||
+      (services.length > shared.length && replacesMilvus(file, base))) &&
     services.every(([, service]) => hasImage(service)) &&
     shared.every(([, service]) => isWhole(service));
   if (shared.length > 0) return !isOtherStack;
@@ -40,6 +41,15 @@ export function amends(file: View, base: View): boolean {
     services.length === 0 ||
     services.some(([name, service]) => isInBase(name) && !hasImage(service));
   return isFragment && (get(file.root, "name") !== undefined || declaresDisk(file, base));
+}
+
+/** Whether `file` runs another database under the name that Milvus has in `base`. */
+function replacesMilvus(file: View, base: View): boolean {
+  const isMilvus = ({ product }: Workload): boolean => product === "milvus";
+  return (
+    !file.workloads.some(isMilvus) &&
+    base.workloads.filter(isMilvus).some(({ name }) => get(file.root, "services", name))
+  );
 }
 
 /** Whether `file` needs no other, and has only the names of stores in common with the cluster of `base`. */
