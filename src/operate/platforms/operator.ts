@@ -1,7 +1,6 @@
 /** The commands that operate a resource of the Milvus operator. */
 
 import { droppedSections, leftovers } from "../../../targets/operator/leftovers.ts";
-import { applyResource } from "../../../targets/operator/names.ts";
 import { listed } from "../../base/text/lists.ts";
 import { shellWord, toolText } from "../../base/text/shell.ts";
 import { changedPaths } from "../../compiler/read/fields.ts";
@@ -11,7 +10,6 @@ import type { Platform, ProcedureObstacle, RemovalContext } from "../../review/c
 import { type Commands, indented, refuse } from "../../review/changes/shell.ts";
 import { listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
-import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { planMove } from "../scripts/kubernetes/move/move.ts";
 import { ownWorkloads, restartTogether } from "../scripts/kubernetes/own-workloads.ts";
 import {
@@ -24,11 +22,8 @@ import {
   setDeletionPolicies,
   storeOwnerKey,
 } from "../scripts/kubernetes/removal.ts";
-import { rollingCommands } from "../scripts/kubernetes/rolling.ts";
-import { upgradeWith } from "../scripts/kubernetes/upgrade/upgrading.ts";
+import { upgrading } from "../scripts/kubernetes/upgrading.ts";
 import {
-  applyOthers,
-  deleteGone,
   isMilvus,
   kubectl,
   leftObjects,
@@ -37,16 +32,9 @@ import {
   releaseOf,
 } from "../scripts/kubernetes/workloads.ts";
 
-const installer = {
-  programs: [],
-  render: renderObjects,
-  start: (before: View, after: View) => startResource(before, after, ["await_operator"]),
-} satisfies Installer;
-
 export const platform: Platform = {
   name: "the Milvus Operator",
   keepPlace: (view) => placeSettings(view, "name"),
-  start: (before, after) => startResource(before, after, []),
   // zilliztech/milvus-operator pkg/controllers/deploy_ctrl_util.go, planScaleForRollout.
   doubledRole: "querynode",
   leftovers: (before, after) => [
@@ -74,12 +62,7 @@ export const platform: Platform = {
   recreate: orphanOwners,
   whyNotRecreated,
   upgrade: {
-    ...upgradeWith({ ...installer, start: startWithObjectStore }, ([view], removeObject) => [
-      `found=$(${on(view, "get")} --ignore-not-found -o name)`,
-      `[ -z "$found" ] || ${tieStoresToResource(view)}`,
-      `${removeObject} milvus/${releaseOf(view)}`,
-      ...nameObjectStore(view).map((store) => `stop_workload ${store}`),
-    ]),
+    ...upgrading,
     isDocumented: () => true,
     prerequisite: ({ operator }) =>
       `This upgrade needs Milvus Operator ${operator} or later, so upgrade the operator first.`,
@@ -88,31 +71,8 @@ export const platform: Platform = {
     note: "The operator replaces the roles itself, and will continue even if these commands are interrupted.",
     obstacle,
     whyOutOfOrder,
-    ...rollingCommands,
-    replace: (before, after) => [
-      ...applyOthers(after),
-      applyResource("milvus.yaml", after.passwords),
-      // The condition may still be that of the old version. The proxy gets its image last.
-      `${on(after, "wait")} --timeout=24h \\`,
-      `  --for=jsonpath='{.status.componentsDeployStatus.proxy.image}'=${shellWord(imageOf(after))}`,
-      `${on(after, "wait")} --timeout=24h --for=condition=milvusupdated`,
-      ...deleteGone(before, after),
-    ],
   },
 };
-
-/** `awaitPods` is for a Milvus that the script has stopped, which still counts as ready and updated. */
-function startResource(before: View, after: View, awaitPods: Commands): Commands {
-  return [
-    ...applyOthers(after),
-    applyResource("milvus.yaml", after.passwords),
-    `${on(after, "annotate")} milvus.io/pause-reconcile-`,
-    ...awaitPods,
-    `${on(after, "wait")} --for=condition=milvusready --timeout=1h`,
-    `${on(after, "wait")} --for=condition=milvusupdated --timeout=1h`,
-    ...deleteGone(before, after),
-  ];
-}
 
 /**
  * Before it upgrades a release whose name contains "etcd", the operator fails unless the StatefulSet of that name
@@ -121,13 +81,6 @@ function startResource(before: View, after: View, awaitPods: Commands): Commands
 function whyNotRecreated(view: View, { product }: Workload): string | undefined {
   if (!`${releaseOf(view)}-${product}`.includes("etcd")) return undefined;
   return "Don't delete its StatefulSet, because the operator would never recreate it.";
-}
-
-function renderObjects({ files }: View, folder: string): Commands {
-  const paths = files.map(
-    ({ source }) => `${folder}/${shellWord(source.name.replace(/^.*\//s, ""))}`,
-  );
-  return [`objects=$(awk 'FNR == 1 { print "---" } 1' ${paths.join(" ")})`];
 }
 
 function imageOf({ root }: View): string {
@@ -197,13 +150,6 @@ function tieStoresToResource(view: View): string {
 function nameObjectStore(view: View): readonly string[] {
   const workloads = view.workloads.filter(({ product }) => product === "minio");
   return ownWorkloads({ ...view, workloads }).stores.map(shellWord);
-}
-
-function startWithObjectStore(before: View, after: View): Commands {
-  return [
-    ...nameObjectStore(after).map((store) => `start_workload ${store}`),
-    ...installer.start(before, after),
-  ];
 }
 
 /** A single MinIO has a PVC of its own name in its release, and is itself one of those that mount it. */

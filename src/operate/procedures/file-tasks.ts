@@ -1,7 +1,7 @@
 /** The shell that copies and compares files inside a helper container. */
 
 import { linesOf } from "../../compiler/emit/scripts/library.ts";
-import functions from "../scripts/shell/file-tasks.sh?raw";
+import functions from "./file-tasks.sh?raw";
 
 /** Returns a script for bash that runs `task`, which can call the functions of file-tasks.sh. */
 export function withFileTasks(task: string): string {

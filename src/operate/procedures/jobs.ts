@@ -2,8 +2,7 @@
 
 import type { Job, JobRun, Task } from "./job.ts";
 
-/** Returns undefined if the platform still does this task with its shell script. */
-export async function createJob(task: Task, run: JobRun): Promise<Job | undefined> {
+export async function createJob(task: Task, run: JobRun): Promise<Job> {
   const { cluster } = run.session;
 
   if (cluster.kind === "project") {

@@ -16,7 +16,7 @@ import type { Level } from "../../compiler/syntax/edit.ts";
 import type { Comparison } from "./pair.ts";
 import type { ReportedRemoval } from "./reported.ts";
 import type { Commands, Rebuild } from "./shell.ts";
-import type { ScriptPlatform, Step } from "./step.ts";
+import type { Step } from "./step.ts";
 
 /** An entry in the list of targets. It loads each part of its target only when that part is needed. */
 export interface TargetEntry extends TargetSummary, Format {
@@ -38,8 +38,6 @@ export interface Platform {
    * levels: `target compose { project "a" }` has two.
    */
   keepPlace(view: View): readonly (readonly Level[])[];
-  /** Applies the files of `after` and waits. The roles in `first` start before the others. */
-  start(before: View, after: View, first: readonly string[]): Commands;
   /** A sentence on how to delete workloads that are no longer in the files. Missing if an update deletes them. */
   removalAdvice?(view: View, workloads: readonly Workload[]): string;
   /** Deletes workloads but not their pods or data, so that fields that cannot change are set anew. */
@@ -102,18 +100,6 @@ export interface Rolling {
   obstacle?(before: View, after: View): ProcedureObstacle | undefined;
   /** Why the platform will not replace the roles in the planned order, as a sentence. Undefined if it will. */
   whyOutOfOrder?(before: View, after: View): string | undefined;
-  /** Runs the component that makes backups once, under the name `job`, and fails unless it succeeds. */
-  backup(running: View, component: string, job: string): Commands;
-  /** Deletes the job that `backup` has run, but not the backup. */
-  forgetBackup(running: View, job: string): string;
-  /** Creates the namespace of a new cluster, so that its Secrets can be put there before it starts. */
-  createPlace(view: View): string;
-  /** Restores a backup into the cluster in the current folder, or fails. The caller quotes `backup` for the shell. */
-  restore(backup: string): Commands;
-  /** Fails if a container of the Milvus in `after` has started. */
-  refuseStarted(after: View): Commands;
-  /** Applies the files of `after`, role by role in the given order, and waits for each. */
-  replace(before: View, after: View, roles: readonly RoleComponents[]): Commands;
 }
 
 export interface RoleComponents {
@@ -175,7 +161,6 @@ export interface Upgrading {
   prerequisite?(upgrade: Upgrade): string;
   /** A setting of the `target` block that the upgrade to another release series needs. */
   setting?(upgrade: Upgrade, before: Deployment): { text: string; why: string } | undefined;
-  readonly commands?: UpgradeCommands;
 }
 
 /** Sentences that name all that a step stops or deletes. */
@@ -198,30 +183,4 @@ export interface UpgradeContext extends OutputLocation {
   readonly later: readonly View[];
   /** The context of kubectl or Docker. Undefined for the current one. */
   readonly context: string | undefined;
-}
-
-/** What the script of an upgrade has apart from its steps. */
-export interface UpgradeSetup {
-  readonly library: ScriptPlatform;
-  /** Describes the cluster to the library. */
-  readonly variables: Commands;
-  /** Functions that the steps or the library call. */
-  readonly helpers: readonly { readonly name: string; readonly commands: Commands }[];
-  /** The command that takes the lock, before the first step. */
-  readonly opening: string;
-}
-
-/** The steps of an upgrade's script. They run in the folder of the emitted files, and hold the lock. */
-export interface UpgradeCommands {
-  setUp(context: UpgradeContext): UpgradeSetup;
-  /** Stops Milvus, and copies its data. For `check`, it ends after its checks. */
-  copy(context: UpgradeContext, step: "check" | "copy"): Commands;
-  /** Starts the old Milvus again after `copy`. */
-  readonly cancel: Commands;
-  /** Builds and starts the next version. The roles in `first` start before the others. */
-  upgrade(before: View, after: View, first: readonly string[]): Commands;
-  /** Brings back the copy and the old files. */
-  rollBack(context: UpgradeContext): Commands;
-  /** Deletes the copy and the old files. */
-  readonly clean: Commands;
 }

@@ -36,8 +36,6 @@ export interface Step {
   readonly back?: Step;
 }
 
-export type ScriptPlatform = "compose" | "kubernetes";
-
 export interface MoveScript {
   readonly comparison: Comparison;
   /** The build that writes the new files. */

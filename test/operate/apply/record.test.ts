@@ -579,11 +579,8 @@ test("a move by script revives no `allow`", async () => {
   world.clone(program("compose", bucket("two", "copied again")));
   await succeed(world);
 
-  const script = ". src/operate/scripts/shell/steps.sh; with_recorded_move";
-  const content = execFileSync("sh", ["-c", script], {
-    input: readRecord(world),
-    encoding: "utf8",
-  });
+  // The move.sh of milvusc 0.19 has made this edit.
+  const content = readRecord(world).replace("{", '{"isOutdated":true,');
   world.docker.volumes.get(findVolume(world))["milvusc.content"] = content;
   expect(await verdict(world.copy(), first)).toBe("data-left-behind");
   await succeed(world);
@@ -596,30 +593,14 @@ test.each([
   ["3.0.6", "older-milvus"],
 ])("a stopped cluster starts with %s once a script has recorded it", async (version, ofFormer) => {
   const world = stop(await installed(program("compose")));
-  const script = `. src/operate/scripts/shell/steps.sh; with_recorded_version ${version}`;
-  const content = execFileSync("sh", ["-c", script], {
-    input: readRecord(world),
-    encoding: "utf8",
-  });
+  // The upgrade.sh of milvusc 0.19 has made these edits.
+  const content = readRecord(world)
+    .replace(/"milvus":"[^"]*"/, `"milvus":"${version}"`)
+    .replace(/"ready":"[^"]*",/, "");
   world.docker.volumes.get(findVolume(world))["milvusc.content"] = content;
 
   expect(await verdict(world, program("compose", "", { version }))).toBe("");
   expect(await verdict(world, program("compose"))).toBe(ofFormer);
-});
-
-test("the scripts can replace the version in a record", async () => {
-  const world = await installed(program("helm"));
-  await succeed(world);
-  const script = ". src/operate/scripts/shell/steps.sh; with_recorded_version 3.0.6";
-  const input = readRecord(world);
-  const { ready, ...before } = parseRecord(input);
-
-  expect([ready, before.claims.length]).toEqual(["2.6.27", 2]);
-  expect(parseRecord(execFileSync("sh", ["-c", script], { input, encoding: "utf8" }))).toEqual({
-    ...before,
-    cluster: { ...before.cluster, milvus: "3.0.6" },
-    claims: [],
-  });
 });
 
 test.each([

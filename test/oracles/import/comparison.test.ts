@@ -5,7 +5,6 @@ import { createServer } from "node:http";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { needPasswords } from "../../../src/review/changes/procedures/passwords.ts";
 import { commandsIn, ShellFolder } from "../../support/shell-folder.ts";
 import { findApiServer, newest } from "../api-server.ts";
 import { findHelms } from "../charts/render.ts";
@@ -181,30 +180,6 @@ withOracle("helm", find, ({ helm, server }) => {
     const output = await expectStop(compare);
     expect(output).toMatch(/^- +secretAccessKey: \(hidden\)/m);
     expect(output).not.toMatch(/test-password|dGVzdC1w/);
-
-    // The scripts verify the keys with kubectl.
-    const text = await shell("cat pear-helm/values.yaml");
-    const view = { passwords: "pear-passwords.yaml", files: [{ source: { text } }] };
-    const verify = needPasswords(view).join("\n");
-    await shell(verify);
-    for (const wrong of [
-      { "minio.secretKey": "test-password-1" },
-      { minio: "test-password-1" },
-      { minio: { secretKey: "" } },
-      { minio: { ...passwords.minio, mode: "standalone" } },
-      { ...passwords, etcd: { replicaCount: 1 } },
-    ]) {
-      await shell(write("pear-passwords.yaml", wrong));
-      expect(await expectStop(verify)).toContain("values: minio.secretKey.");
-    }
-
-    const verifyWithParent = needPasswords({ ...view, hasParent: true }).join("\n");
-    for (const right of [{ milvus: passwords, postgres: {} }, { postgres: {} }]) {
-      await shell(write("pear-passwords.yaml", right));
-      await shell(verifyWithParent);
-    }
-    await shell(write("pear-passwords.yaml", { milvus: { ...passwords, etcd: {} } }));
-    expect(await expectStop(verifyWithParent)).toContain(": milvus.minio.secretKey.");
   });
 
   test("a queue that the chart looks up in the cluster is a difference", slow, async () => {

@@ -33,7 +33,6 @@ export async function runJob(
     await findChart(installer.tools, layOutRelease(built.resolved, "helm"));
 
   const job = await createJob(procedure.task, run);
-  if (job === undefined) throw new Error("this procedure has no job");
   cluster.beginChanges();
   try {
     await runner.run(job);

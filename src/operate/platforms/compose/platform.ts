@@ -7,15 +7,7 @@ import type { View } from "../../../compiler/read/view.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Leftover, Platform } from "../../../review/changes/platform.ts";
 import { findRenames } from "../../../review/changes/renames.ts";
-import {
-  dataCheckOf,
-  goneServices,
-  hasOwnName,
-  isDataCheck,
-  removeCommand,
-  removeServices,
-  up,
-} from "./docker.ts";
+import { dataCheckOf, hasOwnName, isDataCheck, removeCommand } from "./docker.ts";
 import { oldDataCheck } from "./migrations/separate-data-check.ts";
 import { move } from "./move.ts";
 import { addTo, remove } from "./project.ts";
@@ -26,13 +18,6 @@ export const platform: Platform = {
   name: "Docker Compose",
   keepPlace: ({ place: { project } }) =>
     project === undefined ? [] : [[["target compose"], ["project", argumentFor(project)]]],
-  start: (before, after, first) => [
-    ...removeServices("docker compose", goneServices([before], after)),
-    ...after.workloads
-      .filter(({ component }) => first.includes(component))
-      .map(({ name }) => `docker compose up -d ${name}`),
-    up,
-  ],
   removalAdvice: (view, workloads) =>
     workloads.every(isDataCheck)
       ? `Run \`${removeCommand(view, workloads)}\`.`

@@ -4,17 +4,13 @@ import { shellWord } from "../../../base/text/shell.ts";
 import { chartFor } from "../../../compiler/catalog/charts/index.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
-import { textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { Platform, RoleComponents } from "../../../review/changes/platform.ts";
+import type { Platform } from "../../../review/changes/platform.ts";
+import { passwordsFlag } from "../../../review/changes/procedures/passwords.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
 import { planMove } from "../../scripts/kubernetes/move/move.ts";
-import {
-  chartDeployments,
-  ownNames,
-  restartTogether,
-} from "../../scripts/kubernetes/own-workloads.ts";
+import { restartTogether } from "../../scripts/kubernetes/own-workloads.ts";
 import {
   deleteOwnClaims,
   deleteOwnObjects,
@@ -22,27 +18,18 @@ import {
   protectData,
   uninstallRelease,
 } from "../../scripts/kubernetes/removal.ts";
-import { rollingCommands, waitForRole } from "../../scripts/kubernetes/rolling.ts";
-import { upgradeWith } from "../../scripts/kubernetes/upgrade/upgrading.ts";
+import { upgrading } from "../../scripts/kubernetes/upgrading.ts";
 import {
-  applyOthers,
-  deleteGone,
-  isMilvus,
-  kubectl,
   leftObjects,
-  milvusOf,
   orphanOwners,
   placeSettings,
   releaseOf,
 } from "../../scripts/kubernetes/workloads.ts";
-import { wrappedCommand } from "../../scripts/upgrade/commands.ts";
-import { byOwner, installChart, installer, startRelease } from "./install.ts";
-import { changedPatches, droppedCounts, holdCounts, patchedGrace } from "./steps.ts";
+import { changedPatches, droppedCounts, patchedGrace } from "./steps.ts";
 
 export const platform: Platform = {
   name: "Helm",
   keepPlace: (view) => placeSettings(view, "release"),
-  start: startRelease,
   leftovers: leftObjects,
   droppedCounts,
   patches: changedPatches,
@@ -58,9 +45,7 @@ export const platform: Platform = {
   restartTogether,
   recreate: orphanOwners,
   upgrade: {
-    ...upgradeWith(installer, (versions, remove) =>
-      wrappedCommand([remove, ...ownNames(...versions).map(shellWord)].join(" ")),
-    ),
+    ...upgrading,
     isDocumented: () => true,
     setting({ chart: tested }, before) {
       if (tested === undefined) return undefined;
@@ -85,34 +70,20 @@ export const platform: Platform = {
             reason: `the chart would change from ${old?.text} to ${now?.text}, which replaces all roles at once`,
             help: `To keep the current chart, first add \`target helm { chart ${old?.text} }\`.`,
           },
-    ...rollingCommands,
-    replace: replaceRoles,
   },
 };
-
-/** The chart names each container after its role, and gives all pods of a role the same `component`. */
-function replaceRoles(before: View, after: View, roles: readonly RoleComponents[]): Commands {
-  const image = shellWord(after.workloads.find(isMilvus)?.image?.text ?? "");
-  const release = milvusOf(releaseOf(after), textAt(after.root, "nameOverride"));
-  const replaceRole = ({ role }: RoleComponents) => {
-    const deployments = chartDeployments(after, role).map(shellWord);
-    return [
-      `${kubectl(after)} set image --field-manager=milvusc-script ${deployments.join(" ")} ${role}=${image}`,
-      ...waitForRole(after, deployments, `${release},component=${role}`),
-    ];
-  };
-
-  return [
-    ...installer.prepare(after),
-    ...applyOthers(after),
-    ...roles.flatMap(replaceRole),
-    ...installChart(after, [], holdCounts(after)),
-    ...deleteGone(before, after),
-  ];
-}
 
 /** The release of a parent chart has other things than Milvus, which must go on running. */
 function uninstall(view: View): Commands {
   if (!view.hasParent) return uninstallRelease(view);
   return [`echo 'First disable the milvus dependency in your chart.'; ${byOwner(view)}`];
+}
+
+/** Only the owner knows where the parent chart is, and which other values it needs. */
+function byOwner(view: View): string {
+  const given = view.passwords ? ` and${passwordsFlag(view)}` : "";
+  const request =
+    `In another terminal, upgrade release ${releaseOf(view)} with its own chart${given}, ` +
+    "then press Enter here";
+  return `echo ${shellWord(request)}; read -r _ </dev/tty`;
 }

@@ -24,18 +24,6 @@ export function droppedCounts(before: View, after: View): readonly DroppedCount[
   });
 }
 
-/** Returns the options with which a script's `helm upgrade` keeps the pods of the autoscaled roles. */
-export function holdCounts(view: View): string {
-  const calls = view.workloads
-    .filter((workload) => !hasFixedCount(workload))
-    .map(({ name, component }) => [
-      name,
-      component,
-      ...chartDeployments(view, component).slice(0, 1),
-    ]);
-  return calls.map((words) => ` $(held_replicas ${words.map(shellWord).join(" ")})`).join("");
-}
-
 interface Patch {
   readonly deployment: string;
   readonly json: string;

@@ -237,7 +237,7 @@ export async function explainPending(site: Site, name: string): Promise<Failure>
 }
 
 /** Waits for the end of the task, deletes the pod, and returns the result. Throws if the task has failed. */
-export async function finishPod(site: Site, guarded: readonly string[] = []): Promise<string> {
+async function finishPod(site: Site, guarded: readonly string[] = []): Promise<string> {
   const pod = await awaitPod(site, "terminated", guarded);
   const { reason = "evicted" } = fieldsOf(readState(pod).terminated);
   const { tools } = site.namespace;

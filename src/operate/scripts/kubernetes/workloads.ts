@@ -92,11 +92,6 @@ export function resourceOf({ kind, name }: ObjectName): string {
   return shellWord(`${kind.toLowerCase()}/${name}`);
 }
 
-/** Returns the label selector for the Milvus objects of one installation. */
-export function milvusOf(instance: string, name = "milvus"): string {
-  return `-l app.kubernetes.io/instance=${instance},app.kubernetes.io/name=${name}`;
-}
-
 /** Lists the workloads that a HorizontalPodAutoscaler scales, with their minimum. */
 export function autoscaled({ others }: View): readonly (ObjectName & { least: number })[] {
   return Object.values(others)
@@ -109,20 +104,6 @@ export function autoscaled({ others }: View): readonly (ObjectName & { least: nu
     });
 }
 
-/** Scales autoscaled workloads up from zero. The files give them no replicas, and an autoscaler leaves zero alone. */
-export function wakeAutoscaled(view: View): Commands {
-  return autoscaled(view).map(
-    (one) => `${kubectl(view)} scale ${resourceOf(one)} --replicas=${one.least}`,
-  );
-}
-
-/** Applies all files but the main one. This must come first, because new roles need their NetworkPolicies. */
-export function applyOthers({ files }: View): Commands {
-  // The commands run in the folder of the files.
-  const names = files.slice(1).map(({ source }) => source.name.replace(/^.*\//s, ""));
-  return names.map((name) => `kubectl apply -f ${shellWord(name)}`);
-}
-
 /** Lists the objects that the new files lack and `kubectl apply` leaves, except those that hold or protect data. */
 function goneObjects(before: View, after: Pick<View, "others">): readonly ObjectName[] {
   return listStateless(before)
@@ -132,11 +113,6 @@ function goneObjects(before: View, after: Pick<View, "others">): readonly Object
 
 function deleteNamed(view: View, objects: readonly ObjectName[]): string {
   return `${kubectl(view)} delete --ignore-not-found ${objects.map(resourceOf).join(" ")}`;
-}
-
-export function deleteGone(before: View, after: View): Commands {
-  const gone = goneObjects(before, after);
-  return gone.length === 0 ? [] : [deleteNamed(after, gone)];
 }
 
 /** Reports the objects that the new files lack, and that keep acting until they are deleted, such as an Ingress. */

@@ -9,6 +9,7 @@ import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { copyName, copyProgram } from "../../../compiler/emit/drill.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
+import { restoreFileName } from "../../../compiler/model/schedule.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Rolling, UpgradeContext } from "../../../review/changes/platform.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
@@ -65,7 +66,7 @@ export function findBackup({ resolved }: Pick<ClusterVersion, "resolved">): stri
 }
 
 function restoreCommands(context: RollingContext): Commands {
-  const { before, rolling, rebuild } = context;
+  const { before, rebuild } = context;
   const { deployment } = before.resolved;
   const name = copyName(deployment);
   const { target } = before.view;
@@ -95,7 +96,7 @@ function restoreCommands(context: RollingContext): Commands {
       : [
           `cd ${name}`,
           "echo 'Type the name of the backup, as the script printed it.'; read -r backup",
-          ...rolling.restore(`${deployment.name}/"$backup"`),
+          `sh ${restoreFileName} ${deployment.name}/"$backup"`,
         ]),
   ];
 }

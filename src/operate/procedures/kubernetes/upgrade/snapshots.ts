@@ -16,7 +16,7 @@ const purposeLabel = "milvusc/purpose";
 const manifestKey = "milvusc/pvc";
 
 /** Returns whether Kubernetes knows snapshots, and the user may list them. Any other answer throws. */
-export async function hasSnapshots({ namespace }: Site): Promise<boolean> {
+async function hasSnapshots({ namespace }: Site): Promise<boolean> {
   const command = namespace.kubectl("get", resource, "--output=name");
   const ended = await namespace.tools.attempt(command);
   if (ended.status === 0) return true;
