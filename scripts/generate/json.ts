@@ -139,6 +139,7 @@ const apply: Fields<Omit<ReportJson, "differences">> & { differences: string } =
   ],
   failure: "Why the run failed.",
   revision: "The number of the revision that this run added to the history.",
+  revertedTo: "The revision that is running again, if the change failed and was reverted.",
 };
 
 const outcomes: Record<Outcome, string> = {
@@ -194,6 +195,14 @@ const status: Fields<StatusJson> = {
       commit: "The Git commit, or `null`.",
       hasUncommittedChanges: "Whether there were uncommitted changes.",
       isFinished: "Whether it finished successfully.",
+    },
+  ],
+  revision: [
+    "The last revision in the cluster's history, or `null` if there is none.",
+    {
+      number: "Its number.",
+      action: "What it did, such as `apply`, `revert` or `stop`.",
+      outcome: "`succeeded`, `failed` or `unfinished`.",
     },
   ],
 };

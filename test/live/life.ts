@@ -95,7 +95,7 @@ export function testLife(target) {
   const listStorage = () =>
     cluster.shell(
       isCompose
-        ? "docker volume ls -q --filter name=^$name | grep -v milvusc-record; docker ps -aq --filter name=$name-milvusc"
+        ? "docker volume ls -q --filter name=^$name | grep -v -e milvusc-record -e milvusc-revisions; docker ps -aq --filter name=$name-milvusc"
         : "k get pvc,configmaps -o name | grep -e ^persistent -e milvusc-lock -e milvusc-upgrade",
     );
 
@@ -142,6 +142,21 @@ export function testLife(target) {
       expect(await refusalOf(withLine(programs.older, image))).toContain("unpullable-image");
     });
     expect(failed).toBe(0);
+  });
+
+  test("a setting that makes Milvus panic is reverted, and no row is lost", async () => {
+    const generated = await cluster.shell("cat deploy/*.yaml");
+    write(programs.panicking);
+    const { isGood, text } = await cluster.attempt("milvusc apply --yes");
+
+    expect(isGood, text).toBe(false);
+    expect(text).toMatch(
+      /failed, because .* keeps crashing.*\n +\| .*invalid schedule task policy/,
+    );
+    expect(text).toMatch(/Revision 1 is serving again\. Milvus was down for about \d+ seconds/);
+    expect(await cluster.shell("cat deploy/*.yaml")).toBe(generated);
+    await expectRowsOn(olderVersion);
+    write(programs.older);
   });
 
   let storage = "";

@@ -113,6 +113,9 @@ export function prodPrograms(version) {
   };
 }
 
+/** Every version of Milvus panics at startup on a policy that it doesn't know. */
+const mistypedSetting = "config { queryNode.scheduler.scheduleReadPolicy.name user-task-poling }";
+
 export function lifePrograms(version, target, folder = "/tmp/etcd") {
   const place = {
     compose: "project live-compose",
@@ -137,6 +140,7 @@ export function lifePrograms(version, target, folder = "/tmp/etcd") {
     withLogin,
     grown: replaced(withLogin, ["etcd, minio", "etcd { disk 20Gi }, minio"]),
     older: program(previousPatch(version)),
+    panicking: withLine(program(previousPatch(version)), mistypedSetting),
     newer: program(version),
     olderMoved: program(previousPatch(version), `; ${move}`),
     newerMoved,

@@ -101,6 +101,7 @@ async function mergeMainFile(
   [main]: readonly SourceFile[],
 ): Promise<readonly SourceFile[]> {
   if (main === undefined) return [];
+  if (output.asRead) return [{ ...main, text: output.asRead.merged ?? main.text }];
 
   const target = await (
     targetEntries.find(({ name }) => name === output.target) as TargetEntry
@@ -132,7 +133,8 @@ async function readOutput(
   const folder = withEnvFile(readFolder(host, dirname(main), call.value("root")), compose?.files);
   const present = withComposeVariables(folder, host);
   const entry = targetEntries.find(({ name }) => name === target) as TargetEntry;
-  const snapshot = generated(resolved, { entry, target: await entry.load() }, "", present);
+  const fresh = generated(resolved, { entry, target: await entry.load() }, "", present);
+  const snapshot = { ...fresh, files: output.asRead?.treesIn(present.prefix) ?? fresh.files };
   const view = await requireView(snapshot, main);
   if (view.includer === undefined || includedBy) return { snapshot, view, compose };
 

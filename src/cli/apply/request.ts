@@ -20,6 +20,8 @@ export function readRequest(call: Call, selection: Selection): Request {
     isApproved: call.has("yes"),
     failOn: limitsOf(call),
     allowed: call.values("allow"),
+    revision: chooseRevision(call),
+    reverts: !call.has("no-revert"),
     setsRootPassword: call.has("set-root-password"),
     hasOwnTimeout: call.has("timeout"),
     token: tokenOf(call),
@@ -38,6 +40,22 @@ export function chooseProcedure(call: Call): ProcedureOption | undefined {
 
   const method = option.value ? ` ${call.value(option.name)}` : "";
   return `--${option.name}${method}` as ProcedureOption;
+}
+
+/** Returns the number of `--revision`. Throws a `UsageError` if it is none, or if another option contradicts it. */
+export function chooseRevision(call: Call): number | undefined {
+  const text = call.value("revision");
+  if (text === undefined) return undefined;
+  if (!/^[1-9]\d{0,8}$/.test(text))
+    throw new UsageError(
+      `--revision expects the number of a revision, but got "${text}"`,
+      "To list the revisions, run `milvusc history`.",
+    );
+
+  const rivals = [...procedureOptions.map(({ name }) => name), "set-root-password", "fix"];
+  const rival = rivals.find((name) => call.has(name));
+  if (rival !== undefined) throw new UsageError(`--revision can't be combined with --${rival}`);
+  return Number(text);
 }
 
 export function createBuilder(call: Call, plan: BuildPlan): Builder {

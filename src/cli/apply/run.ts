@@ -26,9 +26,10 @@ import { withPrograms } from "../selection.ts";
 import { compileCluster, selectionOf } from "./compile.ts";
 import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
 import { planLaunch, withLaunch } from "./launch.ts";
-import { openPlanned, withRecoveredVariables } from "./open.ts";
+import { type OpenCluster, openPlanned, withRecoveredVariables } from "./open.ts";
 import { Output } from "./output.ts";
-import { chooseProcedure, createBuilder, readRequest } from "./request.ts";
+import { chooseProcedure, chooseRevision, createBuilder, readRequest } from "./request.ts";
+import { planRevision, readRevisionView } from "./revisions.ts";
 
 const verdicts: Readonly<Record<Exclude<Outcome, "interrupted">, Verdict["outcome"]>> = {
   planned: "passed",
@@ -46,6 +47,7 @@ export async function applyProgram(call: Call, machine: Machine, user: User): Pr
   const launch = readLaunch(call.host);
   const whole = launch ? withLaunch(call, launch) : call;
   chooseProcedure(whole);
+  chooseRevision(whole);
   return await runSession(whole, { machine, user }, applyCluster, launch);
 }
 
@@ -73,7 +75,8 @@ async function runSession(
 
   try {
     // `destroy` installs nothing, and a rollback is meant to change the version that the earlier files have.
-    const checksPins = work === applyCluster && !given.has("rollback") && launch?.step !== "back";
+    const goesBack = given.has("rollback") || given.has("revision") || launch?.step === "back";
+    const checksPins = work === applyCluster && !goesBack;
     const opened = await openSession(typed, given, computer, {
       output,
       report,
@@ -138,19 +141,30 @@ async function openSession(
   const selection = selectionOf(typed, call, opened.built.folder);
   output.selection = selection;
   const request = { ...readRequest(typed, selection), launch };
-  const whole = await withRecoveredVariables(call, opened, output);
-  const session: Session = {
-    ...whole,
-    request,
-    host: call.host,
-    installer: await openInstaller(whole.cluster, whole.built, call.host),
-    builder: createBuilder(call, whole.planned.plan),
-    doctor: createDoctor({ ...whole, selection, workspace: workspaceOf(call) }, request),
-    output,
-    report,
-    beginChanges: calls.beginChanges,
+  const createSession = async (cluster: OpenCluster): Promise<Session> => {
+    const whole = await withRecoveredVariables(call, cluster, output);
+    return {
+      ...whole,
+      request,
+      host: call.host,
+      installer: await openInstaller(whole.cluster, whole.built, call.host),
+      builder: createBuilder(call, whole.planned.plan),
+      doctor: createDoctor({ ...whole, selection, workspace: workspaceOf(call) }, request),
+      output,
+      report,
+      revisions: {
+        readView: (files) => readRevisionView(whole.built, files),
+        async open(files, allowances) {
+          const earlier = await planRevision(whole, files, allowances);
+          return await createSession(
+            (await openPlanned(call, earlier, environment, output)) as OpenCluster,
+          );
+        },
+      },
+      beginChanges: calls.beginChanges,
+    };
   };
-  return { call, session };
+  return { call, session: await createSession(opened) };
 }
 
 /** Returns whether `--fix` has edited the cluster file to keep the installed cluster as it is. */

@@ -14,6 +14,9 @@ export const apply: Command = {
       "applies them using your own docker, podman, kubectl and helm. It also removes anything that is no longer " +
       "in the cluster file, except for data. It then waits until Milvus and its data stores are ready, and runs " +
       "the checks of `milvusc doctor`.",
+    "If a container keeps crashing or can't start after the change, apply reverts to the last revision that " +
+      "worked, and exits with 1. The plan tells you beforehand if a change cannot be undone. A revert only " +
+      "changes the deployment, so unlike --rollback, it loses no writes.",
     "Even with --yes, apply refuses to continue if the change puts data at risk, downgrades Milvus or needs a " +
       "step that apply can't run, if the cluster is locked, if a Secret is missing, or if Argo CD or Flux " +
       "manages the objects. The exit code is 0 if the running cluster matches the cluster file, or if --dry-run " +
@@ -29,6 +32,16 @@ export const apply: Command = {
     {
       name: "no-prune",
       summary: "keep and list the resources that are no longer in the cluster file",
+    },
+    {
+      name: "no-revert",
+      summary:
+        "if the change fails, leave it in place instead of reverting to the last revision that worked",
+    },
+    {
+      name: "revision",
+      value: "N",
+      summary: "apply an earlier revision from `milvusc history` instead of the cluster file",
     },
     {
       name: "set-root-password",
@@ -67,6 +80,7 @@ export const apply: Command = {
       "milvusc apply --yes --fail-on outage",
     "after changing the Milvus version, upgrade and keep a rollback copy":
       "milvusc apply --upgrade copy",
+    "return to revision 7": "milvusc apply --revision 7",
     "apply from a CI job": "milvusc apply --cluster prod --context prod --yes",
   },
   run: async (call) => {

@@ -1,6 +1,8 @@
 /** Runs the steps of a plan, and waits until the workloads are ready. */
 
+import { isCrash } from "../cluster/condition.ts";
 import { type Environment, Failure, Interruption } from "../cluster/tools.ts";
+import { BreakdownWatch, explain } from "./breakdown.ts";
 import type { Installer, Progress } from "./installer.ts";
 import { executeStep } from "./steps/execute.ts";
 import { printStep } from "./steps/print.ts";
@@ -27,8 +29,15 @@ export class Run {
   readonly #installer: Installer;
   readonly #environment: Environment;
   readonly #listener: Listener;
+  readonly #breakdowns: BreakdownWatch;
 
-  constructor(installer: Installer, environment: Environment, listener: Listener) {
+  constructor(
+    installer: Installer,
+    environment: Environment,
+    listener: Listener,
+    breakdowns = new BreakdownWatch(),
+  ) {
+    this.#breakdowns = breakdowns;
     this.#installer = installer;
     this.#environment = environment;
     this.#listener = listener;
@@ -43,7 +52,7 @@ export class Run {
     await this.wait(true);
   }
 
-  /** Throws a `Timeout` at the time limit. */
+  /** Throws a `Breakdown` if a replica can't start, and a `Timeout` at the time limit. */
   async wait(holdsLock: boolean): Promise<void> {
     const { machine, seconds } = this.#environment;
     const deadline = machine.now() + seconds;
@@ -51,12 +60,12 @@ export class Run {
 
     for (;;) {
       const progress = await this.#progress();
-      await this.#listener.onProgress(progress);
+      await this.#report(progress);
       if (progress.waiting.length === 0) return;
 
       const repairs = holdsLock ? progress.steps : [];
       for (const step of repairs) await this.runStep(step);
-      if (repairs.length === 0) stopIfHopeless(progress);
+      if (repairs.length === 0) await this.#breakdowns.judge(progress, machine.now());
 
       if (machine.now() >= deadline)
         throw new Timeout(
@@ -72,6 +81,18 @@ export class Run {
     }
   }
 
+  /** Looks once at workloads that were ready, and returns whether a replica has crashed. Throws as `wait` does. */
+  async isCrashing(): Promise<boolean> {
+    const progress = await this.#glance();
+    if (progress === undefined) return false;
+
+    await this.#report(progress);
+    const crashes = progress.causes?.filter(({ fault }) => isCrash(fault)) ?? [];
+    const now = this.#environment.machine.now();
+    await this.#breakdowns.judge({ ...progress, causes: crashes, obstacle: undefined }, now);
+    return crashes.length > 0;
+  }
+
   async pause(seconds = pollSeconds): Promise<void> {
     await this.#environment.machine.wait(seconds);
     if (this.#environment.user.interruption.aborted) throw new Interruption();
@@ -82,6 +103,7 @@ export class Run {
     await this.#installer.lock.check();
     this.#listener.onStep(printStep(step));
     this.#installer.forgetProgress?.();
+    this.#breakdowns.noteStep(this.#environment.machine.now());
 
     if (step.action === "start-services" || this.#listener.onTick) await this.#watch(step);
     else await executeStep(this.#installer.tools, step);
@@ -104,14 +126,35 @@ export class Run {
         const progress = step.action === "start-services" ? await this.#glance() : undefined;
         if (!progress?.waiting.length) this.#listener.onTick?.();
         if (progress === undefined) continue;
-        await this.#listener.onProgress(progress);
-        stopIfHopeless(progress);
+        await this.#report(progress);
+        await this.#breakdowns.judge(progress, this.#environment.machine.now());
       }
     } finally {
       stop.abort();
       await end;
     }
-    await running;
+
+    try {
+      await running;
+    } catch (error) {
+      const isFailedStart = error instanceof Failure && step.action === "start-services";
+      throw (isFailedStart && (await this.#explainFailedStart())) || error;
+    }
+  }
+
+  /** Compose gives up by itself on a container that the engine can't start, or won't start again. */
+  async #explainFailedStart(): Promise<Failure | undefined> {
+    const progress = await this.#glance();
+    const cause = progress?.causes?.find(({ isPermanent, staysDown }) => isPermanent || staysDown);
+    if (progress === undefined || cause === undefined) return undefined;
+
+    await this.#report(progress);
+    return await explain(cause, "can't start");
+  }
+
+  async #report(progress: Progress): Promise<void> {
+    this.#breakdowns.note(progress, this.#environment.machine.now());
+    await this.#listener.onProgress(progress);
   }
 
   /** A request can fail because the step replaces a container at that moment. That must not end the step. */
@@ -134,12 +177,4 @@ export class Run {
       }
     }
   }
-}
-
-function stopIfHopeless({ causes = [], obstacle, waiting }: Progress): void {
-  if (obstacle !== undefined)
-    throw new Failure(`stopped waiting for ${waiting.join(", ")}, because ${obstacle}`);
-
-  const cause = causes.find(({ isPermanent }) => isPermanent);
-  if (cause !== undefined) throw new Failure(`${cause.component} can't start: ${cause.reason}`);
 }

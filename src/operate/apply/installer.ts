@@ -135,12 +135,22 @@ export type { Refusal };
 export interface Progress {
   readonly ready: readonly string[];
   readonly waiting: readonly string[];
+  /** What each of `waiting` is, as far as it exists or the files say. */
+  readonly unready?: readonly Unready[];
   /** Why components wait, as far as the platform knows. */
   readonly causes?: readonly Cause[];
   /** Set once all that remains waits for a machine. A clause, such as `the node node2 is not ready`. */
   readonly obstacle?: string | undefined;
   /** What the rollout needs to go on. */
   readonly steps: readonly Step[];
+}
+
+export interface Unready {
+  readonly name: string;
+  /** `other` is a console, a balancer or the like. */
+  readonly role: "store" | "coordinator" | "milvus" | "task" | "other";
+  /** It has no ready replica at all. */
+  readonly isDown: boolean;
 }
 
 export interface Cause {
@@ -150,6 +160,10 @@ export interface Cause {
   readonly reason: string;
   /** Set if the reason is the fault of one replica. */
   readonly fault?: Fault;
+  /** Identifies that replica. Missing if it is about to be replaced, or if something is already curing its fault. */
+  readonly replica?: string | undefined;
+  /** The container has crashed, and has no restart policy. */
+  readonly staysDown?: boolean;
   /** Set after a crash. Returns the last lines of the log. The caller hides the secrets that it knows. */
   readLog?(): Promise<readonly string[]>;
   /** The container starts again. Many exit once, as MinIO does before DNS has its name, so the log is not shown yet. */

@@ -24,6 +24,8 @@ export interface Report {
   failure?: string;
   /** The number of the revision that this run has added. */
   revision?: number | undefined;
+  /** The revision that runs again, after this run's change has failed. */
+  revertedTo?: number;
 }
 
 /** Takes the secrets out of a text. It must see each text before that is escaped. */
@@ -54,6 +56,7 @@ function toReportJson(report: Report) {
     refusals,
     failure,
     revision: report.revision,
+    revertedTo: report.revertedTo,
   };
 }
 

@@ -1,19 +1,33 @@
 /** Picks the lines of a log that explain a crash. */
 
-/** Go prints the stacks of its threads after a panic, so the reason may be this far from the end. */
-export const searchedLines = 2000;
+/** Go prints the stacks of all its threads after a panic, which is often about this many lines. */
+const firstLines = 3000;
 
 const shownLines = 8;
 
+const panicLine = /^(?:panic|fatal error): |\[(?:FATAL|PANIC)\]|^flag provided but/;
+const stackLine = /^\t.*\.(?:go|s):\d+/;
+
+/** Returns the lines that explain a crash. It reads further back for as long as the log begins inside a stack trace. */
+export async function readCrashLines(
+  readTail: (count: number) => Promise<readonly string[]>,
+): Promise<readonly string[]> {
+  for (let count = firstLines, known = 0; ; count *= 10) {
+    const lines = (await readTail(count)).filter((line) => line.trim() !== "");
+    const isInsideStack = lines.slice(0, shownLines).some((line) => stackLine.test(line));
+    const isComplete = !isInsideStack || lines.some((line) => panicLine.test(line));
+    if (isComplete || lines.length === known) return pickCrashLines(lines);
+    known = lines.length;
+  }
+}
+
 /** Returns the last lines of a log, or those up to its last panic. A restarted container has printed more since. */
 export function pickCrashLines(lines: readonly string[]): readonly string[] {
-  const panic = lines.findLastIndex((line) =>
-    /^(?:panic|fatal error): |\[(?:FATAL|PANIC)\]|^flag provided but/.test(line),
-  );
+  const panic = lines.findLastIndex((line) => panicLine.test(line));
   if (panic === -1) return lines.slice(-shownLines);
 
   // The stacks of the crash before this one end with a file of Go.
   const upToPanic = lines.slice(0, panic + 1);
-  const earlierStack = upToPanic.findLastIndex((line) => /^\t.*\.(?:go|s):\d+/.test(line));
+  const earlierStack = upToPanic.findLastIndex((line) => stackLine.test(line));
   return upToPanic.slice(earlierStack + 1).slice(-shownLines);
 }

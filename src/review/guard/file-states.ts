@@ -18,6 +18,7 @@ import {
   type Stamp,
 } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
+import type { YamlFile } from "../../compiler/read/node.ts";
 import { entriesOf, places } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 
@@ -58,6 +59,12 @@ export interface NewFiles {
   readonly main: string;
   /** The main file comes first. */
   readonly states: readonly FileState[];
+  /** Set for the files of an earlier revision, which this release might not generate from `resolved` in the same way. */
+  readonly asRead?: {
+    /** On Compose, the main file with what it extends. */
+    readonly merged: string | undefined;
+    treesIn(prefix: string): readonly YamlFile[];
+  };
 }
 
 export function newFilesOf(

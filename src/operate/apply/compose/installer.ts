@@ -3,7 +3,7 @@
 import { layOut } from "../../../../targets/compose/layout.ts";
 import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
-import { pickCrashLines, searchedLines } from "../../cluster/crash-log.ts";
+import { readCrashLines } from "../../cluster/crash-log.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { isOneOff, projectLabel } from "../../cluster/docker/objects.ts";
 import {
@@ -160,8 +160,10 @@ export class Compose implements Installer {
   #createWatch(earlier: readonly EngineContainer[]): Watch {
     const { engine } = this.#project;
     return new Watch(listStartedServices(this.#project), earlier, async (container) => {
-      const lines = await engine.readLog(container.raw.Id, searchedLines, container.startedAt);
-      return pickCrashLines(lines.map(createLogHider([container], this.#project.built.view)));
+      const lines = await readCrashLines((count) =>
+        engine.readLog(container.raw.Id, count, container.startedAt),
+      );
+      return lines.map(createLogHider([container], this.#project.built.view));
     });
   }
 }

@@ -10,11 +10,9 @@ import {
   isCrash,
 } from "../../cluster/condition.ts";
 import type { EngineContainer } from "../../cluster/docker/project.ts";
-import type { Cause, Progress } from "../installer.ts";
-import { isStore } from "./leftovers.ts";
-
-/** A container is given up after so many restarts in so many seconds, in which all that it needs was ready. */
-const crashLoop = { restarts: 3, seconds: 90 } as const;
+import { identityOf } from "../../cluster/system.ts";
+import { chooseRole } from "../breakdown.ts";
+import type { Cause, Progress, Unready } from "../installer.ts";
 
 /** Returns whether a service has all its containers, and they run or have done their task. */
 export function isStarted(
@@ -37,14 +35,27 @@ function isWell(container: EngineContainer, now: number): boolean {
   return container.state === "exited" || conditionOf(container, false, now).state === "ready";
 }
 
+/** A service has no container for a moment while Compose replaces it. */
+function describeUnready(
+  { name, isTask, product, component }: Workload,
+  containers: readonly EngineContainer[],
+  now: number,
+): Unready {
+  const [first] = containers;
+  const assumed = { component, role: product === "milvus" ? "milvus" : "other" } as const;
+  return {
+    name,
+    role: isTask ? "task" : chooseRole(first ? identityOf(first) : assumed),
+    isDown: !containers.some((container) => conditionOf(container, false, now).state === "ready"),
+  };
+}
+
 export class Watch {
   readonly #services: readonly Workload[];
   readonly #earlier: readonly EngineContainer[];
   readonly #readLog: (container: EngineContainer) => Promise<readonly string[]>;
   /** By ID: why a container last ended. The engine forgets that at each restart. */
   readonly #ends = new Map<string, Crash>();
-  /** By ID: since when a container fails although all that it needs is ready. */
-  readonly #failures = new Map<string, { readonly since: number; readonly restarts: number }>();
   /** The IDs of containers that were seen to end without an error. */
   readonly #finished = new Set<string>();
 
@@ -82,10 +93,7 @@ export class Watch {
       const awaited = waitsFor
         .map(({ workload }) => workload)
         .filter((other) => waiting.includes(other));
-      const lacksStore = !own.some(isStore) && waiting.flatMap(select).some(isStore);
-      const [fault] = own.flatMap(
-        (container) => this.#findFault(container, awaited.length > 0 || lacksStore, now) ?? [],
-      );
+      const [fault] = own.flatMap((container) => this.#findFault(container, now) ?? []);
       if (fault !== undefined) return [{ component: name, ...fault }];
 
       if (own.some(({ health }) => health === "starting"))
@@ -98,6 +106,7 @@ export class Watch {
     return {
       ready: this.#services.filter(isReady).map(({ name }) => name),
       waiting,
+      unready: unready.map((service) => describeUnready(service, select(service.name), now)),
       causes,
       steps: [],
     };
@@ -109,12 +118,8 @@ export class Watch {
     return earlier !== undefined && (!wasStopped || earlier.startedAt === startedAt);
   }
 
-  #findFault(
-    container: EngineContainer,
-    isBlocked: boolean,
-    now: number,
-  ): Omit<Cause, "component"> | undefined {
-    const { raw, state, restarts, exitCode, restartPolicy } = container;
+  #findFault(container: EngineContainer, now: number): Omit<Cause, "component"> | undefined {
+    const { raw, state, exitCode, restartPolicy } = container;
     const { fault, state: condition } = conditionOf(container, false, now);
     const readLog = (): Promise<readonly string[]> => this.#readLog(container);
     if (fault?.kind === "refused-start")
@@ -126,11 +131,10 @@ export class Watch {
     if (state === "exited") {
       const crash = describeCrash(container, now);
       return exitCode && restartPolicy === "no"
-        ? { reason: describeFault(crash), fault: crash, readLog }
+        ? { reason: describeFault(crash), fault: crash, readLog, staysDown: true }
         : undefined;
     }
 
-    if (!isCrash(fault) || isBlocked) this.#failures.delete(raw.Id);
     if (fault?.kind === "unready") return { reason: "its health check is failing", fault, readLog };
     if (!isCrash(fault)) return undefined;
 
@@ -141,16 +145,12 @@ export class Watch {
       isLoop: fault.isLoop,
     };
 
-    const failure = this.#failures.get(raw.Id) ?? { since: now, restarts };
-    this.#failures.set(raw.Id, failure);
-    const isPermanent =
-      now - failure.since >= crashLoop.seconds && restarts - failure.restarts >= crashLoop.restarts;
     return {
       reason: describeFault(crash),
       fault: crash,
       readLog,
       isFirstCrash: crash.exits === 1 && condition !== "failing",
-      isPermanent,
+      replica: raw.Id,
     };
   }
 }

@@ -1,6 +1,8 @@
 /** The procedure of `milvusc apply`: read, check, show, ask, lock, try, run, wait, and ask the doctor. */
 
 import { isChange } from "../../../review/guard/file-states.ts";
+import type { BuildPlan } from "../../../review/guard/plan.ts";
+import { Timeout } from "../carry-out.ts";
 import { type Plan, withFindings } from "../plan.ts";
 import { settledCodes, settlePlan } from "../procedures/decisions.ts";
 import { adviseOnUpgrade, findUpgradedVersion, withUpgradeNotes } from "../procedures/notes.ts";
@@ -13,6 +15,7 @@ import { printStep } from "../steps/print.ts";
 import { describeAccess } from "./access.ts";
 import { readWholePlan } from "./changed-meaning.ts";
 import { conclude } from "./conclusion.ts";
+import { alreadyBroken, type Fallback, findFallback, isBroken } from "./fallback.ts";
 import { createRun } from "./finding.ts";
 import {
   isStoppedByEarlierOutput,
@@ -24,7 +27,8 @@ import { warnOfUndoneApply } from "./history.ts";
 import { checkLoadedReplicas, checkSecretsInUse, weighOutages } from "./outages.ts";
 import { recordEnd, recordStart, refreshRecord } from "./record.ts";
 import { refuseBuild } from "./refused-build.ts";
-import { recordOutcome, recordWorking } from "./revisions.ts";
+import { describeUneditedFile, openRequestedRevision, revertChange } from "./revert.ts";
+import { describeRun, recordOutcome, recordWorking } from "./revisions.ts";
 import { weighRoom } from "./room.ts";
 import {
   catchFailure,
@@ -44,6 +48,8 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   if (deletion) return refuse(session, [deletion]);
 
   const build = await planWithoutEarlierOutput(session);
+  if (request.revision !== undefined && session.restored === undefined)
+    return await applyRevision(session, build, request.revision);
   if (build.isRefused) return refuseBuild(session, build);
   await reportBuild(session, build);
 
@@ -66,13 +72,19 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   const checked = await withUpgradeNotes(session, await checkPlan(session, plan));
   report.plan = checked;
   if (checked.refusals.length > 0) {
+    // The remedies are procedures, which only apply the cluster file.
     const { withRemedies } = await import("../procedures/remedies.ts");
-    const refusals = await withRemedies(session, plan, checked.refusals);
+    const refusals = session.restored
+      ? checked.refusals
+      : await withRemedies(session, plan, checked.refusals);
     return refuse(session, explainRefusals(refusals, plan));
   }
 
+  const { fallback, note } = await findFallback(session, plan);
+  report.plan = { ...checked, notes: checked.notes.concat(note ?? []) };
+
   // Whoever sets --fail-on wants to see the changes that reach it.
-  output.print(renderPlan(checked, report.folder, output.style));
+  output.print(renderPlan(report.plan, report.folder, output.style));
   const ofRank = await refuseRank(session, checked);
   if (ofRank) return refuse(session, [ofRank]);
   if (request.isDryRun) {
@@ -82,8 +94,25 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   }
 
   return plan.steps.length > 0
-    ? await changeCluster(session, plan)
-    : await keepCluster(session, plan);
+    ? await changeCluster(session, plan, fallback)
+    : await keepCluster(session, plan, fallback);
+}
+
+/** What the cluster file would change doesn't matter here, but a generated file that the user has edited does. */
+async function applyRevision(session: Session, build: BuildPlan, number: number): Promise<Outcome> {
+  const folders = build.folders
+    .filter(({ states }) => states.some(({ state }) => state === "refused"))
+    .map((folder) => ({ ...folder, diagnostics: [] }));
+  if (folders.length > 0) return refuseBuild(session, { ...build, folders });
+
+  const restored = await openRequestedRevision(session, number);
+  session.output.print(`Planning a return to revision ${number}.\n\n`);
+  const outcome = await applyCluster(restored);
+
+  const [files, own] = [restored, session].map(({ built }) => JSON.stringify(built.files));
+  if ((outcome === "applied" || outcome === "unchanged") && files !== own)
+    session.output.print(`\n${describeUneditedFile(session, number)}\n`);
+  return outcome;
 }
 
 async function readPlan(session: Session): Promise<Plan> {
@@ -119,7 +148,11 @@ async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
   return await weighRoom(session, weighOutages(session, checked));
 }
 
-async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
+async function changeCluster(
+  session: Session,
+  shown: Plan,
+  planned: Fallback | undefined,
+): Promise<Outcome> {
   const { request, builder, output, installer } = session;
   if (!(await isAgreed(session, `Apply these changes to ${installer.subject}?`))) return "declined";
   output.print("\n");
@@ -128,7 +161,12 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
     request.procedure === "--upgrade in-place" || findUpgradedVersion(session, shown) !== undefined;
   const baseline = isUpgrade ? await takeBaseline(session) : undefined;
   const mayUnload = shown.presence !== "none" && shown.difference.changes.length > 0;
-  const before = mayUnload ? await session.doctor.diagnoseBefore() : undefined;
+  const before = mayUnload || planned ? await session.doctor.diagnoseBefore() : undefined;
+  const wasBroken = planned?.isInherited === false && before !== undefined && isBroken(before);
+  if (wasBroken && request.reverts) output.print(`${alreadyBroken}\n\n`);
+  const fallback = wasBroken ? undefined : planned;
+  const reverts = request.reverts && fallback !== undefined;
+
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));
@@ -143,7 +181,10 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
 
     output.clearProgress();
     builder.writeFiles();
-    await recordStart(session, plan);
+    await recordStart(session, plan, {
+      ...describeRun(session, plan),
+      fallback: reverts ? fallback.revision.number : undefined,
+    });
     const failure = await catchFailure(createRun(session).carryOut(rest));
     if (failure === undefined) await recordEnd(session);
     return { refusals, failure };
@@ -158,19 +199,31 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
     before,
     failure,
     advice,
+    reverts,
+    fallback: fallback?.revision.number,
+    isCrashing: () => createRun(session).isCrashing(),
     onSuccess(_session, diagnosis) {
       if (access !== undefined) output.print(`\n${access(diagnosis)}\n`);
       printPasswordCommand(session);
     },
   });
+  const { breakdown } = conclusion;
+  const { revision } = session.report;
+  if (fallback && breakdown && revision)
+    return await revertChange(session, fallback, { revision, breakdown, before });
+
   const outcome = baseline ? await verifyResult(session, conclusion, baseline) : conclusion.outcome;
-  if (!conclusion.isLate)
+  if (!conclusion.isLate && !(failure instanceof Timeout))
     await recordOutcome(session, outcome === "applied" ? "succeeded" : "failed");
   return outcome;
 }
 
-/** It still waits, because an earlier run may have been interrupted while it waited. */
-async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
+/** It still waits, and reverts, because an earlier run may have been interrupted while it waited. */
+async function keepCluster(
+  session: Session,
+  plan: Plan,
+  fallback: Fallback | undefined,
+): Promise<Outcome> {
   const { builder, output, planned } = session;
   const hasNewFiles = planned.plan.folders.some(({ states }) => states.some(isChange));
   if (hasNewFiles) {
@@ -183,8 +236,21 @@ async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
 
   const failure = await catchFailure(createRun(session).wait(false));
   await refreshRecord(session, plan, failure === undefined);
-  const steps = { isUnchanged: true, failure, onSuccess: printPasswordCommand };
-  const { outcome } = await conclude(session, steps);
+  const { outcome, breakdown } = await conclude(session, {
+    isUnchanged: true,
+    failure,
+    reverts: session.request.reverts && fallback !== undefined,
+    fallback: fallback?.revision.number,
+    ...(fallback && { isCrashing: () => createRun(session).isCrashing() }),
+    onSuccess: printPasswordCommand,
+  });
+
+  const revision = plan.history?.survey.revisions.at(-1)?.number;
+  if (fallback && breakdown && revision) {
+    session.report.failure = breakdown.message;
+    const isWanted = await isAgreed(session, `Revert to revision ${fallback.revision.number}?`);
+    return isWanted ? await revertChange(session, fallback, { revision, breakdown }) : "failed";
+  }
   if (outcome === "unchanged") await recordWorking(session, plan);
   return outcome;
 }

@@ -28,7 +28,8 @@ export async function readWholePlan(
   session: Session,
 ): Promise<{ installed: Installed; plan: Plan }> {
   const { installed, plan } = await planWithSecrets(session, await readInstalled(session));
-  const earlier = await describeCluster(session, plan);
+  // A revision has stored its generated files, so no default applies to it.
+  const earlier = session.restored ? undefined : await describeCluster(session, plan);
   const pins = earlier ? pinsFor(earlier, earlier.written) : [];
   if (pins.length === 0) return { installed, plan };
 

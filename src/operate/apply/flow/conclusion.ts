@@ -11,6 +11,7 @@ import { type Failure, Interruption } from "../../cluster/tools.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport, renderSummary } from "../../doctor/report.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
+import { Breakdown } from "../breakdown.ts";
 import { Timeout } from "../carry-out.ts";
 import { warnOfDroppedProtections } from "../record/protections.ts";
 import type { Outcome } from "../report.ts";
@@ -50,6 +51,8 @@ interface Steps extends Start {
   readonly failure?: Failure | undefined;
   /** How to go on after a fault, if the edit cannot be undone. */
   readonly advice?: readonly string[] | undefined;
+  /** The revision to which the user can go back. */
+  readonly fallback?: number | undefined;
   /** Prints what is worth knowing after a success. It comes before the report, whose verdict is the last line. */
   readonly onSuccess?: (session: Session, diagnosis: Diagnosis) => void;
 }
@@ -58,6 +61,10 @@ export interface Conclusion {
   readonly outcome: Outcome;
   /** The run has failed only because the wait has ended. Going back would load everything once more. */
   readonly isLate?: true;
+  /** Set if the change has to be reverted. */
+  readonly breakdown?: Breakdown;
+  /** After a success: Milvus has answered a request. */
+  readonly isConfirmed?: true;
 }
 
 /** Returns a success if nothing has failed and searches work, and prints the doctor's report. */
@@ -67,10 +74,22 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   if (environment.user.interruption.aborted) throw new Interruption();
   if (failure) output.failure(failure);
 
-  const { diagnosis, awaited } = failure
+  if (failure instanceof Breakdown && steps.reverts)
+    return { outcome: "failed", breakdown: failure };
+
+  const ending = failure
     ? await lookAfterFailure(session, failure)
-    : await awaitSearches(session, steps);
-  const success = { outcome: isUnchanged ? "unchanged" : "applied" } as const;
+    : await awaitSearches(session, steps).catch(keepBreakdown);
+  if (ending instanceof Breakdown) return await conclude(session, { ...steps, failure: ending });
+
+  const { diagnosis, awaited } = ending;
+  const answers = diagnosis.checks.some(
+    ({ name, outcome }) => name === "request" && outcome === "passed",
+  );
+  const success: Conclusion = {
+    outcome: isUnchanged ? "unchanged" : "applied",
+    ...(answers && { isConfirmed: true }),
+  };
   const hasEnded = failure === undefined && awaited.length === 0;
   const caveat = warnOfDroppedProtections(report.plan?.history);
 
@@ -112,6 +131,11 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   return { outcome: "failed", ...(isLate && { isLate }) };
 }
 
+function keepBreakdown(error: unknown): Breakdown {
+  if (error instanceof Breakdown) return error;
+  throw error;
+}
+
 /** A new pod may have to wait for the name or the room of an old one, which hands its segments over. */
 async function lookAfterFailure(session: Session, failure: Failure): Promise<Ending> {
   const diagnosis = await diagnose(session);
@@ -129,7 +153,7 @@ function adviseOnDelay(diagnosis: Diagnosis): readonly string[] {
 function adviseOnFault(
   session: Session,
   diagnosis: Diagnosis,
-  { advice, before, failure }: Steps,
+  { advice, before, failure, fallback }: Steps,
 ): readonly string[] {
   const errors = listErrorCodes(diagnosis);
   if (errors.includes("deleted-namespace")) return [deletionAdvice];
@@ -140,7 +164,7 @@ function adviseOnFault(
   const earlier = before ? listErrorCodes(before) : [];
   const isOldFault = errors.length > 0 && errors.every((code) => earlier.includes(code));
   if (isOldFault && failure === undefined) return [oldFaultAdvice];
-  return describeWayBack(session, session.report.plan);
+  return describeWayBack(session, session.report.plan, fallback);
 }
 
 function listErrorCodes(diagnosis: Diagnosis): readonly string[] {

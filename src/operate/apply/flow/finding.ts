@@ -1,8 +1,11 @@
 /** Asks the doctor about the cluster, while `apply` waits and when it ends. */
 
+import { once } from "../../../base/text/once.ts";
 import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
-import { Run } from "../carry-out.ts";
+import { BreakdownWatch } from "../breakdown.ts";
+import { type Listener, Run } from "../carry-out.ts";
+import type { Installer } from "../installer.ts";
 import type { Session } from "./session.ts";
 
 /** The first is this run's own lock. For the second, the progress has shown the log already. */
@@ -10,6 +13,9 @@ const needlessHints = ["unfinished-procedure", "unknown-failure"];
 
 /** No edit of the program repairs these. */
 export const nodeFaults = ["unready-node", "stranded-volume"];
+
+/** One watch follows all steps and waits of a run. */
+export const watchOf = once((_: Installer) => new BreakdownWatch());
 
 /** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
 export function createRun(session: Session): Run {
@@ -40,12 +46,13 @@ export function createRun(session: Session): Run {
     );
   };
 
-  return new Run(installer, environment, {
+  const listener: Listener = {
     onStep: (text) => output.print(`+ ${text}\n`),
     onProgress: (progress) => output.progress(progress, elapsed()),
     onTick: isTerminal ? () => output.activity("still running", elapsed()) : undefined,
     onStall,
-  });
+  };
+  return new Run(installer, environment, listener, watchOf(installer));
 }
 
 /** Returns what `milvusc doctor` finds now. `seconds` is its `--timeout`. */

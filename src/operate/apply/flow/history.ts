@@ -1,6 +1,7 @@
 /** Warns if a run would undo a colleague's apply, and says how to get back after a run has failed. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import { formatTime } from "../../../base/host/machine.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Plan } from "../plan.ts";
 import type { Revision } from "../record/format.ts";
@@ -33,9 +34,14 @@ function listClusterFiles({ built, planned }: Session): ClusterFiles {
   return [main, ...all.filter(({ name }) => name !== main.name)];
 }
 
-/** Returns the present time, and the commit of the checkout that has the cluster file. */
+/** Returns the present time, and the commit from which the files of this run come. */
 export function readCheckout(session: Session): Revision {
-  return readRevision(session.host, listClusterFiles(session), session.environment.machine.now());
+  const now = session.environment.machine.now();
+  if (session.restored === undefined)
+    return readRevision(session.host, listClusterFiles(session), now);
+
+  const { commit, commitTime, hasUncommittedChanges } = session.restored;
+  return { time: formatTime(now), commit, commitTime, hasUncommittedChanges };
 }
 
 /** Returns a warning if the plan changes a cluster that was last applied from something this checkout doesn't have. */
@@ -57,10 +63,19 @@ export function warnOfUndoneApply(session: Session, { steps, history }: Plan): r
 }
 
 /** Returns the last lines of a failed run that has changed the cluster. `plan` was made before its first step. */
-export function describeWayBack(session: Session, plan: Plan | undefined): readonly string[] {
+export function describeWayBack(
+  session: Session,
+  plan: Plan | undefined,
+  fallback?: number,
+): readonly string[] {
   const retry = "To continue, fix the cause and run `milvusc apply` again.";
   if (plan?.presence === "none")
     return [retry, "To stop what was started, run `milvusc stop`, which keeps the data."];
+  if (fallback !== undefined)
+    return [
+      retry,
+      `To go back to the last revision that worked, run \`milvusc apply --revision ${fallback}\`.`,
+    ];
   if (plan?.steps.length === 0) return [retry];
 
   const files = listClusterFiles(session).map(({ name }) => pathWord(name));

@@ -84,12 +84,13 @@ export async function recordStart(
   const data = mayAbandonDisks ? (await installer.readDestruction(record.owned)).data : {};
 
   const orphanedCopies = (await listOrphanedCopies(session, plan)) ?? record.orphanedCopies;
+  const revisions = await beginRevision(session, record.revisions ?? [], description);
   await installer.records.write({
     ...record,
     owned: joinOwned(data, record.owned),
     orphanedCopies,
-    applied: readCheckout(session),
-    revisions: await beginRevision(session, record.revisions ?? [], description),
+    applied: revisions.at(-1),
+    revisions,
   });
 }
 

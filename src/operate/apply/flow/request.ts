@@ -26,6 +26,10 @@ export interface Request {
   readonly failOn: readonly Limit[];
   /** The codes of the refusals that `--allow` overrides. */
   readonly allowed: readonly string[];
+  /** The number of `--revision`. */
+  readonly revision: number | undefined;
+  /** False with `--no-revert`. */
+  readonly reverts: boolean;
   readonly setsRootPassword: boolean;
   readonly hasOwnTimeout: boolean;
   /** The login of `--token-env`. */

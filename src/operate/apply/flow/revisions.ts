@@ -16,7 +16,10 @@ import { summarizeChanges } from "../wording/summary.ts";
 import { readCheckout } from "./history.ts";
 import { catchFailure, type Session, withLock } from "./session.ts";
 
-type Description = Pick<SavedRevision, "action" | "summary" | "restores" | "fallback">;
+interface Description extends Pick<SavedRevision, "action" | "summary" | "restores" | "fallback"> {
+  /** The revision that a revert undoes. One write says that it has failed, and that the revert has begun. */
+  readonly failed?: number;
+}
 
 /** Returns the stored files, or undefined if the user may not read them. */
 export async function readArchive({ installer }: Session): Promise<Archive | undefined> {
@@ -31,12 +34,12 @@ export async function readArchive({ installer }: Session): Promise<Archive | und
 export async function beginRevision(
   session: Session,
   revisions: readonly SavedRevision[],
-  description: Description,
+  { failed, ...description }: Description,
 ): Promise<SavedRevision[]> {
   const { report } = session;
   if (revisions.some(({ number }) => number === report.revision)) return [...revisions];
 
-  const all = addRevision(revisions, {
+  const all = addRevision(failed ? withOutcome(revisions, failed, "failed") : revisions, {
     ...readCheckout(session),
     milvusc: toolVersion,
     outcome: "unfinished",
@@ -74,11 +77,17 @@ async function saveFiles(
 }
 
 /** Returns what `milvusc history` says about a run with this plan. */
-export function describeRun({ request, built }: Session, plan: Plan): Description {
+export function describeRun({ request, built, restored }: Session, plan: Plan): Description {
   const version = built.resolved.deployment.milvusVersion;
   const former = plan.history?.record?.cluster.milvus ?? plan.history?.last.milvus;
   const changes = summarizeChanges(plan, version);
 
+  if (restored)
+    return {
+      action: "apply",
+      summary: `return to revision ${restored.number}`,
+      restores: restored.number,
+    };
   if (request.procedure === "--move") return { action: "migration", summary: "migrate the data" };
   if (request.procedure === "--rollback")
     return { action: "rollback", summary: `roll back to Milvus ${version}` };

@@ -3,12 +3,16 @@
 import { limits } from "../../cluster/session.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
+import { Breakdown } from "../breakdown.ts";
 import type { Cause } from "../installer.ts";
 import { createRun, diagnose } from "./finding.ts";
 import type { Session } from "./session.ts";
 
 /** For so long after the last pod is ready, Milvus may still be finding its roles and stores. */
 const settlingSeconds = 60;
+
+/** For so long a load may wait for memory that another one is about to free. */
+const starvingSeconds = 30;
 
 /** The doctor's requests are work for Milvus too, and a handover can take half an hour. */
 const pauseSeconds = 5;
@@ -20,6 +24,10 @@ export interface Start {
   readonly isUnchanged: boolean;
   /** What the doctor has found before the first step. */
   readonly before?: Diagnosis | undefined;
+  /** The caller reverts the change after a `Breakdown`, so no time is spent on a report. */
+  readonly reverts?: boolean;
+  /** Milvus can run out of memory while it loads its data, long after it was ready. This then throws a `Breakdown`. */
+  readonly isCrashing?: () => Promise<boolean>;
 }
 
 export interface Ending {
@@ -34,6 +42,7 @@ export async function awaitSearches(session: Session, start: Start): Promise<End
   const began = machine.now();
   let faultlessAt = began;
   let doctorSeconds: number = limits.allSeconds;
+  let fedAt = began;
   let loads: readonly string[] = [];
   let previous: Diagnosis | undefined;
   let couldSee = start.before !== undefined && seesLoads(start.before);
@@ -55,8 +64,12 @@ export async function awaitSearches(session: Session, start: Start): Promise<End
 
     const isStuck = isStuckAsBefore(diagnosis, start.before) && !hasAdvanced(diagnosis, previous);
     const isDelayed = awaited.length > 0 && !isStuck;
+    if (!isStarved(diagnosis) || hasAdvanced(diagnosis, previous)) fedAt = machine.now();
+    if (start.reverts && machine.now() - fedAt >= starvingSeconds)
+      throw new Breakdown("Milvus doesn't have enough memory to load its collections");
     previous = diagnosis;
-    if (isDelayed) faultlessAt = machine.now();
+    const isCrashing = await start.isCrashing?.();
+    if (isDelayed || isCrashing) faultlessAt = machine.now();
     const hasSettled = machine.now() - faultlessAt >= settlingSeconds;
     const isFailing = withoutApplications(diagnosis).status === "failing";
     const isOldFault = isFirst && start.isUnchanged && isFailing && !isDelayed;
@@ -128,6 +141,12 @@ function failsToLoad({ diagnostics }: Diagnosis): boolean {
   return diagnostics.some(
     ({ severity, code }) => severity === "error" && code === "unloaded-collection",
   );
+}
+
+/** Milvus refuses to load a segment that would exceed its memory limit, so too low a limit needn't cause a kill. */
+function isStarved(diagnosis: Diagnosis): boolean {
+  const lacksMemory = diagnosis.diagnostics.some(({ code }) => code === "exhausted-memory");
+  return lacksMemory && !diagnosis.stopping && nameUnfinished(diagnosis).length > 0;
 }
 
 /** Returns whether a collection is further in its load than it was `earlier`. */

@@ -2,6 +2,8 @@
 
 import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
+import type { Allowance } from "../../../compiler/model/schema.ts";
+import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
 import { withSelection } from "../../cluster/advice.ts";
 import type { Built } from "../../cluster/built.ts";
@@ -9,6 +11,8 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { type Environment, Failure } from "../../cluster/tools.ts";
 import type { Installer, Refusal } from "../installer.ts";
 import { withFindings } from "../plan.ts";
+import type { RevisionFiles } from "../record/archive.ts";
+import type { SavedRevision } from "../record/format.ts";
 import type { Outcome, Report } from "../report.ts";
 import type { Builder, Doctor, Printer, Request } from "./request.ts";
 
@@ -24,8 +28,18 @@ export interface Session {
   readonly cluster: Cluster;
   readonly installer: Installer;
   readonly report: Report;
+  readonly revisions: RevisionOpener;
+  /** Set if the files are those of an earlier revision, and not those of the cluster file. */
+  readonly restored?: SavedRevision;
   /** Call it before the first change. Until then, Ctrl-C ends every call of a tool at once. */
   beginChanges(): void;
+}
+
+/** Reads the files that a revision has stored. Both functions throw a `Failure` if they don't fit this cluster. */
+export interface RevisionOpener {
+  readView(files: RevisionFiles): Promise<ClusterView>;
+  /** Returns a session that applies them. Only the one-time `allow` statements in `allowances` accept a change. */
+  open(files: RevisionFiles, allowances: readonly Allowance[]): Promise<Session>;
 }
 
 /** Returns the outcome of a run that ends before its first change, and prints why. */

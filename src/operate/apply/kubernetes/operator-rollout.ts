@@ -99,6 +99,7 @@ export async function judgeResource(
   return {
     ready: isDone ? [...parts.ready, name] : parts.ready,
     waiting: isDone ? parts.waiting : [...parts.waiting, name],
+    unready: parts.unready,
     causes: [
       // The operator may not yet have brought a correction to the workload.
       ...parts.causes.map((cause) =>

@@ -1,6 +1,6 @@
 /** Tells whether the workloads run as their objects say. It goes by names and owners, never by labels. */
 import { fieldsOf } from "../../../compiler/read/fields.ts";
-import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
+import { identifyContainers, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   conditionOf,
   findSame,
@@ -9,9 +9,10 @@ import {
   type KubeObject,
 } from "../../cluster/kubernetes/objects.ts";
 import { hasEnded } from "../../cluster/kubernetes/pods.ts";
-import type { Progress } from "../installer.ts";
+import { chooseRole } from "../breakdown.ts";
+import type { Progress, Unready } from "../installer.ts";
 import { identify, type Step } from "../steps/step.ts";
-import { findCauses } from "./checks/causes.ts";
+import { findCauses, scaleUpReasons } from "./checks/causes.ts";
 import { isBroken, isReady, isTerminating, listContainers, selectPods } from "./checks/pods.ts";
 import { hasOldLogin } from "./store-login.ts";
 import { describeUnreadyNodes, findStrandedPods, readSuspectNodes } from "./unready-nodes.ts";
@@ -27,11 +28,18 @@ export async function readRunning(namespace: Namespace): Promise<readonly KubeOb
   if (running.filter(isWorkload).every(isRolledOut)) return running;
 
   const now = namespace.tools.environment.machine.now();
+  const lacksNode = running.some((pod) => conditionOf(pod, "PodScheduled")?.status === "False");
+  const selectors = [
+    "type=Warning",
+    ...(lacksNode ? scaleUpReasons : []).map((reason) => `reason=${reason}`),
+  ];
   const [events, nodes] = await Promise.all([
-    namespace.tryList("events", "--field-selector=type=Warning"),
+    Promise.all(
+      selectors.map((selector) => namespace.tryList("events", `--field-selector=${selector}`)),
+    ),
     readSuspectNodes(namespace, running, (pod) => isLongUnready(pod, now)),
   ]);
-  return [...running, ...events.objects, ...nodes];
+  return [...running, ...events.flatMap(({ objects }) => objects), ...nodes];
 }
 
 /**
@@ -80,11 +88,22 @@ export function progressOf(
   return {
     ready: awaited.filter(isDone).map(({ metadata }) => metadata.name),
     waiting: waiting.map(({ metadata }) => metadata.name),
+    unready: unfinished.map(describeUnready),
     causes: unfinished.flatMap((workload) =>
       findCauses(namespace, workload, live, images, stranded),
     ),
     obstacle: isHeldUp ? describeUnreadyNodes(held.flatMap(nodesOf)) : undefined,
     steps: unfinished.filter(isRollingStatefulSet).flatMap(planRepair),
+  };
+}
+
+function describeUnready(workload: KubeObject): Unready {
+  const roles = identifyContainers(workload).map(chooseRole);
+  const main = roles.find((role) => role !== "task" && role !== "other") ?? "other";
+  return {
+    name: workload.metadata.name,
+    role: workload.kind === "Job" ? "task" : main,
+    isDown: !workload.status?.readyReplicas && workload.spec?.replicas !== 0,
   };
 }
 

@@ -1,6 +1,7 @@
 /** Defines the archive: the files of all revisions in one compressed text. Later releases must read it: only add. */
 import * as z from "zod/mini";
 import { compress, decompress } from "../../../base/host/compression.ts";
+import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { parsed } from "../../cluster/output.ts";
@@ -46,6 +47,13 @@ export function collectFiles(
     trees,
     deployment: resolved.deployment,
   };
+}
+
+/** Returns the YAML of a revision as a snapshot has it. `prefix` is the output folder as messages show it. */
+export function restoreTrees({ trees }: RevisionFiles, prefix = ""): readonly YamlFile[] {
+  return trees.map(({ path, header, documents }) =>
+    fileOf({ name: prefix + path, text: header }, documents),
+  );
 }
 
 /** Returns whether the two were built into the same generated files. */

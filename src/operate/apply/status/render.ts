@@ -6,6 +6,7 @@ import { counted, listed } from "../../../base/text/lists.ts";
 import { adviseCommand, type Selection } from "../../cluster/advice.ts";
 import type { Component, Problem } from "../../cluster/components.ts";
 import { describeFault, isCrash, shorten } from "../../cluster/condition.ts";
+import type { SavedRevision } from "../record/format.ts";
 import { describeRevision } from "../record/revision.ts";
 import type { State, Status } from "./status.ts";
 
@@ -29,7 +30,7 @@ export function renderStatus(status: Status, selection: Selection, style: Pretty
     alignColumns(listComponentRows(status)),
     listProblemLines(status).map(oneLine),
     alignColumns(listFacts(status)),
-    advise(status, command),
+    [...advise(status, command), ...adviseOnRevert(status, command)],
   ];
   return `${paragraphs
     .filter((lines) => lines.length > 0)
@@ -109,7 +110,23 @@ function listFacts(status: Status): readonly (readonly string[])[] {
     ...(otherFolder ? [["Started from:", otherFolder]] : []),
     ...(address ? [["Address:", address]] : []),
     ...(state === "not-installed" ? [] : [["Last applied:", history]]),
+    ...(status.revision ? [["Revision:", describeLastRevision(status.revision)]] : []),
   ];
+}
+
+function describeLastRevision({ number, summary, outcome }: SavedRevision): string {
+  const remark = { succeeded: "", failed: " (failed)", unfinished: " (not finished)" }[outcome];
+  return `${number}, ${summary}${remark}`;
+}
+
+/** Returns how to get back to a revision that worked, if a run has ended before it did that. */
+function adviseOnRevert({ revision, state }: Status, command: Advise): readonly string[] {
+  if (revision?.fallback === undefined || revision.outcome === "succeeded") return [];
+
+  const back = command("apply", "--revision", String(revision.fallback));
+  if (revision.action === "revert")
+    return [`If no \`milvusc apply\` is still running, finish the revert with ${back}.`];
+  return state === "unhealthy" ? [`To go back to the last revision that worked, run ${back}.`] : [];
 }
 
 function advise({ state, components, data }: Status, command: Advise): readonly string[] {
@@ -185,6 +202,13 @@ function toStatusJson(status: Status) {
           commit: lastApply.commit ?? null,
           hasUncommittedChanges: lastApply.hasUncommittedChanges === true,
           isFinished: lastApply.isFinished,
+        }
+      : null,
+    revision: status.revision
+      ? {
+          number: status.revision.number,
+          action: status.revision.action,
+          outcome: status.revision.outcome,
         }
       : null,
   };

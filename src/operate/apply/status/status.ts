@@ -6,7 +6,7 @@ import { startSeconds } from "../../cluster/condition.ts";
 import type { PodSecrets } from "../../cluster/kubernetes/secrets.ts";
 import { isStore } from "../../cluster/system.ts";
 import type { Installer } from "../installer.ts";
-import type { DataRecord, Revision } from "../record/format.ts";
+import type { DataRecord, Revision, SavedRevision } from "../record/format.ts";
 import { findValidRecord, listDisks } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
 
@@ -36,6 +36,8 @@ export interface Status {
   readonly address: string | undefined;
   readonly otherFolder: string | undefined;
   readonly lastApply: (Revision & { readonly isFinished: boolean }) | undefined;
+  /** The last run that changed the cluster. */
+  readonly revision: SavedRevision | undefined;
 }
 
 /** What has become of the disks of a cluster that doesn't run. */
@@ -76,6 +78,7 @@ export async function readStatus(cluster: ReadableCluster): Promise<Status> {
     address: running.address,
     otherFolder: running.otherFolder,
     lastApply: applied && { ...applied, isFinished: applied.time === saved?.succeeded?.time },
+    revision: state === "not-installed" ? undefined : saved?.revisions?.at(-1),
   };
 }
 

@@ -170,7 +170,11 @@ type KnownContainer = Pick<
 >;
 
 /** Returns what runs in the containers of a pod, or in the pods of a workload. */
-function identifyContainers({ kind, metadata, spec }: KubeObject): readonly KnownContainer[] {
+export function identifyContainers({
+  kind,
+  metadata,
+  spec,
+}: KubeObject): readonly KnownContainer[] {
   const pod = { metadata, spec: kind === "Pod" ? spec : fieldsOf(spec?.template).spec } as Pod;
   return containersOf(pod, 0).map((container) => {
     const { image, variables } = container;

@@ -5,10 +5,10 @@ import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { describeFault, isCrash, shorten } from "../../../cluster/condition.ts";
-import { pickCrashLines, searchedLines } from "../../../cluster/crash-log.ts";
+import { readCrashLines } from "../../../cluster/crash-log.ts";
 import { kinds } from "../../../cluster/kubernetes/kinds.ts";
 import { minioIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
-import { conditionOf, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
+import { conditionOf, isObserved, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { containersOf } from "../../../cluster/kubernetes/pods.ts";
 import { readPodSecrets } from "../../../cluster/kubernetes/secrets.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";
@@ -52,7 +52,14 @@ export function findCauses(
   const reasons = [
     ...explainWorkload(namespace, workload),
     ...(nodes.length > 0 ? [{ reason: describeUnreadyNodes(nodes) }] : []),
-    ...unready.flatMap((pod) => explainPod(namespace, pod, allPods, wantedImages)),
+    // Of two pods with the same reason, the one that counts must be kept.
+    ...unready
+      .flatMap((pod) =>
+        explainPod(namespace, pod, allPods, wantedImages).map((reason) =>
+          isAboutToPass(pod, reason, workload, live) ? { ...reason, replica: undefined } : reason,
+        ),
+      )
+      .sort((first, second) => Number(!first.replica) - Number(!second.replica)),
     ...explainEvents(
       [...(lacksPods ? [workload] : []), ...pending],
       live,
@@ -64,6 +71,42 @@ export function findCauses(
     component: workload.metadata.name,
     ...reason,
   }));
+}
+
+/** The events with which Cluster Autoscaler and Karpenter say that they are adding a node for a pod. */
+export const scaleUpReasons = ["TriggeredScaleUp", "Nominated"];
+
+/** Returns whether the pod is on its way out, or a place for it is on its way. */
+function isAboutToPass(
+  pod: KubeObject,
+  { fault }: Reason,
+  workload: KubeObject,
+  live: readonly KubeObject[],
+): boolean {
+  if (!hasCurrentTemplate(pod, workload)) return true;
+  if (fault?.kind !== "unschedulable") return false;
+
+  const makesRoom = (object: KubeObject): boolean => {
+    if (object.kind === "Pod") return isTerminating(object);
+    const { reason, involvedObject } = fieldsOf(object);
+    return (
+      scaleUpReasons.includes(String(reason)) && fieldsOf(involvedObject).uid === pod.metadata.uid
+    );
+  };
+  const isGated = conditionOf(pod, "PodScheduled")?.reason === "SchedulingGated";
+  return isGated || pod.status?.nominatedNodeName !== undefined || live.some(makesRoom);
+}
+
+/** A Deployment names its newest ReplicaSet only in the message of a condition. */
+function hasCurrentTemplate({ metadata }: KubeObject, workload: KubeObject): boolean {
+  if (workload.kind === "Job") return true;
+  if (!isObserved(workload)) return false;
+  if (workload.kind === "StatefulSet")
+    return metadata.labels?.["controller-revision-hash"] === workload.status?.updateRevision;
+
+  const newest = /"([^"]+)"/.exec(String(conditionOf(workload, "Progressing")?.message))?.[1];
+  const isOfNewest = newest === undefined || metadata.ownerReferences?.[0]?.name === newest;
+  return isOfNewest && Boolean(workload.status?.updatedReplicas);
 }
 
 function explainWorkload(namespace: Namespace, workload: KubeObject): readonly Reason[] {
@@ -95,11 +138,13 @@ function explainPod(
   const unready = listUnready(pod, namespace.tools.environment.machine.now());
   return unready.flatMap(({ container, condition: { fault } }): readonly Reason[] => {
     const name = `container "${container.pod?.container}"`;
+    const replica = `${pod.metadata.uid} ${container.pod?.container}`;
     if (isCrash(fault))
       return [
         {
           reason: `${name} ${describeFault(fault)}`,
           fault,
+          replica,
           isFirstCrash: fault.exits === 1 && pod.spec?.restartPolicy !== "Never",
           readLog: () => readCrashLog(namespace, pod, container),
         },
@@ -108,13 +153,13 @@ function explainPod(
     switch (fault?.kind) {
       case "unpullable-image": {
         const isPermanent = fault.isAbsent && wantedImages.includes(fault.image);
-        return [{ reason: describeFault(fault), fault, isPermanent }];
+        return [{ reason: describeFault(fault), fault, replica, isPermanent }];
       }
       case "unschedulable":
       case "ended-pod":
-        return [{ reason: describeFault(fault), fault }];
+        return [{ reason: describeFault(fault), fault, replica }];
       case "refused-start":
-        return [{ reason: `${name} ${describeFault(fault)}`, fault }];
+        return [{ reason: `${name} ${describeFault(fault)}`, fault, replica }];
     }
     if (container.state !== "running") return [];
 
@@ -164,19 +209,17 @@ async function readCrashLog(
   pod: KubeObject,
   { pod: place, state }: Container,
 ): Promise<readonly string[]> {
-  const read = (...options: readonly string[]): Promise<string> =>
-    namespace.tools.read(
-      namespace.kubectl("logs", pod.metadata.name, `--container=${place?.container}`, ...options),
-    );
-  const [log, installed] = await Promise.all([
-    read(`--tail=${searchedLines}`, ...(state === "running" ? ["--previous"] : [])),
+  const readTail = async (count: number): Promise<readonly string[]> => {
+    const options = [`--tail=${count}`, ...(state === "running" ? ["--previous"] : [])];
+    const command = ["logs", pod.metadata.name, `--container=${place?.container}`, ...options];
+    return (await namespace.tools.read(namespace.kubectl(...command))).split("\n");
+  };
+  const [lines, installed] = await Promise.all([
+    readCrashLines(readTail),
     readPodSecrets(namespace, [pod]),
   ]);
+  if (lines.length === 0) return [];
 
   const hide = createLogHider(containersOf(kinds.pod.parse(pod), 0), undefined, installed);
-  return pickCrashLines(
-    hide(log)
-      .split("\n")
-      .filter((line) => line.trim() !== ""),
-  );
+  return hide(lines.join("\n")).split("\n");
 }

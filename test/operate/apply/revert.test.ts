@@ -1,0 +1,287 @@
+/** A change that brings Milvus down, and how `apply` gets back to the revision that worked. */
+import { describe, expect, test } from "vitest";
+import { parseRecord } from "../../../src/operate/apply/record/format.ts";
+import { program, targets, World } from "./world.ts";
+
+const panic = "panic: invalid schedule task policy";
+const log = ["starting", panic, ...Array(4000).fill("\tmain.go:1 +0x1")];
+
+const good = (target: string) => program(target, "standalone { memory 4Gi }");
+const better = (target: string) => program(target, "standalone { memory 8Gi }");
+/** In this world, Milvus panics with 5Gi, is killed with 3Gi, and takes five minutes to start with 7Gi. */
+const withMemory = (target: string, size: string, version = "2.6.27") =>
+  program(target, `standalone { memory ${size} }`, { version });
+
+/** Makes Milvus end every ten seconds, or start slowly, depending on its memory limit. */
+function sabotage(world: World): World {
+  const born = new Map<string, number>();
+  const ageOf = (key: string): number =>
+    world.time - born.getOrInsertComputed(key, () => world.time);
+  const tail = (words: readonly string[]) =>
+    log.slice(-Number(words.find((word) => word.startsWith("--tail="))?.slice(7)));
+
+  const runDocker = world.docker.run.bind(world.docker);
+  world.docker.run = (words, options) => {
+    if (words[0] === "logs")
+      return tail(words)
+        .map((line) => `${world.now()} ${line}\n`)
+        .join("");
+    const milvus = world.docker.named("shop-standalone-1");
+    const size = milvus?.HostConfig.Memory / 2 ** 30;
+    if (size === 7) milvus.State.Health.Status = ageOf(milvus.Id) < 300 ? "starting" : "healthy";
+    if (size === 3 || size === 5) {
+      milvus.RestartCount = 1 + Math.floor(ageOf(milvus.Id) / 10);
+      milvus.State = {
+        Status: "restarting",
+        ExitCode: size === 3 ? 137 : 2,
+        OOMKilled: size === 3,
+      };
+    }
+    return runDocker(words, options);
+  };
+
+  const { kubernetes } = world;
+  const runKubectl = kubernetes.run.bind(kubernetes);
+  kubernetes.run = (words, options) =>
+    words.includes("logs") ? tail(words).join("\n") : runKubectl(words, options);
+  const reconcile = kubernetes.reconcile.bind(kubernetes);
+  kubernetes.reconcile = () => {
+    reconcile();
+    const workload = kubernetes
+      .ofKind("Deployment", "StatefulSet")
+      .find(({ metadata }) => /standalone$/.test(metadata.name));
+    const [resource] = kubernetes.ofKind("Milvus");
+    const size = /"limits":\{[^}]*"memory":"(\d)Gi"/.exec(
+      JSON.stringify(resource?.spec.components ?? workload?.spec),
+    )?.[1];
+    if (size === "7" ? ageOf(size) >= 300 : size !== "3" && size !== "5") return;
+
+    const { status } = kubernetes.objects.get(`Pod ${workload.metadata.name}-0`);
+    workload.status.readyReplicas = 0;
+    status.conditions[0].status = "False";
+    Object.assign(status.containerStatuses[0], { ready: false, started: false });
+    if (size === "7") return;
+
+    const terminated =
+      size === "3" ? { reason: "OOMKilled", exitCode: 137 } : { reason: "Error", exitCode: 2 };
+    Object.assign(status.containerStatuses[0], {
+      restartCount: Math.floor(ageOf(`${size} ${(resource ?? workload).metadata.generation}`) / 10),
+      state: { waiting: { reason: "CrashLoopBackOff" } },
+      lastState: { terminated: { ...terminated, finishedAt: world.now() } },
+    });
+  };
+  return world;
+}
+
+const starts = new Map<string, World>();
+
+/** Returns a world in which `good` runs as revision 1, and the cluster file has been changed to `text`. */
+async function changed(target: string, text: string): Promise<World> {
+  if (!starts.has(target)) {
+    const world = new World(good(target));
+    const { exit, said } = await world.apply();
+    expect(exit, said).toBe(0);
+    world.pass(3600);
+    starts.set(target, world);
+  }
+  const world = sabotage((starts.get(target) as World).copy());
+  world.edit(text);
+  return world;
+}
+
+function historyOf({ docker, kubernetes }: World): readonly string[] {
+  const text =
+    [...docker.volumes].findLast(([name]) => name.includes("milvusc-record"))?.[1][
+      "milvusc.content"
+    ] ?? kubernetes.objects.get("ConfigMap milvusc-record-shop").data.record;
+  return (parseRecord(text)?.revisions ?? []).map(
+    ({ number, action, outcome }) => `${number} ${action} ${outcome}`,
+  );
+}
+
+function outputOf(world: World): unknown {
+  const { "cluster.mvs": _, ...generated } = world.host.files();
+  return generated;
+}
+
+const reverted = ["1 apply succeeded", "2 apply failed", "3 revert succeeded"];
+
+describe.each(targets)("on %s", (target) => {
+  test.each([
+    ["5Gi", `  | ${panic}`],
+    ["3Gi", "ran out of memory"],
+  ])("a change to %s is reverted within a minute", async (size, cause) => {
+    const world = await changed(target, withMemory(target, size));
+    const [files, began] = [outputOf(world), world.time];
+    const { exit, output, errors, said } = await world.apply();
+
+    expect(output).toContain("If this change fails, milvusc will revert to revision 1");
+    expect(errors.slice(errors.indexOf("Revision 2 failed, because")), said).toContain(cause);
+    expect(errors).toMatch(/Revision 1 is running again.* Milvus was down for about \d\d seconds/);
+    expect([exit, historyOf(world), outputOf(world)]).toEqual([1, reverted, files]);
+    expect(world.time - began).toBeLessThan(60);
+    expect(world.read(".", "cluster.mvs")).toBe(withMemory(target, size));
+
+    world.edit(good(target));
+    expect((await world.apply()).steps).toEqual([]);
+    expect(historyOf(world)).toEqual(reverted);
+  });
+
+  test("--revision returns to a revision from a new clone, and leaves the cluster file alone", async () => {
+    const world = await changed(target, better(target));
+    const files = outputOf(world);
+    await world.apply();
+    world.clone(better(target));
+
+    const { exit, said } = await world.apply(["--yes", "--revision", "1"]);
+    expect(exit, said).toBe(0);
+    expect(said).toContain("8Gi -> 4Gi");
+    expect([outputOf(world), world.read(".", "cluster.mvs")]).toEqual([files, better(target)]);
+    expect(historyOf(world).at(-1)).toBe("3 apply succeeded");
+  });
+});
+
+describe.each(["compose", "k8s"])("on %s", (target) => {
+  test("--no-revert leaves the failure, and a repair that fails is not reverted either", async () => {
+    const world = await changed(target, withMemory(target, "5Gi"));
+    const { exit, errors } = await world.apply(["--yes", "--no-revert"]);
+    expect([exit, historyOf(world).at(-1)]).toEqual([1, "2 apply failed"]);
+    expect(errors).toContain("run `milvusc apply --revision 1`");
+
+    world.edit(withMemory(target, "3Gi"));
+    expect((await world.apply()).output).toContain("the change may be the repair");
+    expect(historyOf(world).at(-1)).toBe("3 apply failed");
+  });
+
+  test("a start of five minutes is not reverted, and neither is its timeout", async () => {
+    const world = await changed(target, withMemory(target, "7Gi"));
+    expect((await world.apply(["--yes", "--timeout", "2m"])).exit).toBe(1);
+    expect(historyOf(world).at(-1)).toBe("2 apply unfinished");
+
+    expect((await world.apply()).exit).toBe(0);
+    expect(historyOf(world).at(-1)).toBe("2 apply succeeded");
+  });
+
+  test("a crash after an upgrade is not reverted, the plan says so, and --revision is refused", async () => {
+    const world = await changed(target, withMemory(target, "5Gi", "2.6.28"));
+    const { exit, output } = await world.apply();
+    expect(output).toContain("This change cannot be undone");
+    expect([exit, historyOf(world).at(-1)]).toEqual([1, "2 upgrade failed"]);
+
+    const back = await world.apply(["--yes", "--revision", "1"]);
+    expect([back.exit, back.changed]).toEqual([1, []]);
+    expect(back.errors).toContain("code: older-milvus");
+  });
+
+  test("Ctrl-C reverts nothing, and the same command then does", async () => {
+    const world = await changed(target, withMemory(target, "5Gi"));
+    const began = world.time;
+    world.fault = () => (world.time > began + 5 ? "ctrl-c" : undefined);
+    expect((await world.apply()).exit).toBe(130);
+    expect(historyOf(world).at(-1)).toBe("2 apply unfinished");
+
+    world.fault = () => undefined;
+    expect((await world.apply()).exit).toBe(1);
+    expect(historyOf(world)).toEqual(reverted);
+  });
+});
+
+test("a pod that no node takes is reverted", async () => {
+  const world = await changed(
+    "k8s",
+    program("k8s", "standalone { memory 4Gi }", {
+      block: "place standalone { node-label pool typo }",
+    }),
+  );
+  const { errors, said } = await world.apply(["--yes", "--allow", "unschedulable-pod"]);
+  expect(errors, said).toMatch(/Revision 2 failed, because .* can't be scheduled/);
+  expect(historyOf(world)).toEqual(reverted);
+});
+
+test("a first installation that fails is left as it is", async () => {
+  const world = sabotage(new World(withMemory("k8s", "5Gi")));
+  const { exit, errors } = await world.apply();
+  expect([exit, historyOf(world)]).toEqual([1, ["1 apply failed"]]);
+  expect(errors).toContain(panic);
+});
+
+test("a change whose undoing a guard would refuse says so in its plan", async () => {
+  const world = await changed(
+    "k8s",
+    program("k8s", "standalone { memory 4Gi }; storage woodpecker, etcd { disk 50Gi }, minio"),
+  );
+  const { said } = await world.apply(["--dry-run"]);
+  expect(said).toContain(
+    "cannot be undone automatically, because going back to revision 1 would be refused",
+  );
+});
+
+test("a cluster without revisions has nothing to go back to, until an apply records what runs", async () => {
+  const world = await changed("k8s", better("k8s"));
+  const { data } = world.kubernetes.objects.get("ConfigMap milvusc-record-shop");
+  data.record = JSON.stringify({ ...JSON.parse(data.record), revisions: undefined });
+  world.kubernetes.remove("Secret milvusc-revisions-shop");
+  expect((await world.apply(["--dry-run"])).output).toContain("no earlier revision to go back to");
+
+  world.edit(good("k8s"));
+  await world.apply();
+  world.edit(better("k8s"));
+  expect((await world.apply(["--dry-run"])).output).toContain("will revert to revision 1");
+});
+
+test.each([
+  [["--revision", "9"], "the cluster's history has no revision 9"],
+  [["--revision", "2"], "revision 2 stopped the cluster"],
+])("after a stop, %j is an error", async (words, error) => {
+  const world = await changed("compose", good("compose"));
+  await world.stop();
+  expect(historyOf(world)).toEqual(["1 apply succeeded", "2 stop succeeded"]);
+  const { exit, errors } = await world.apply(words);
+  expect([exit, errors]).toEqual([1, expect.stringContaining(error)]);
+});
+
+test.each(["compose", "k8s", "helm"])(
+  "on %s, after a kill at any step of a revert, status tells the truth and the revert can be finished",
+  async (target) => {
+    const model = await changed(target, withMemory(target, "5Gi"));
+    const files = outputOf(model);
+    let first: number | undefined;
+    model.fault = (_, index) => {
+      if (model.host.written.errors.includes("Reverting to")) first ??= index;
+      return undefined;
+    };
+    await model.apply();
+    const isChange = (call: string) =>
+      / (?:apply|create|replace|upgrade|patch|delete|up|rm) /.test(call) &&
+      !call.includes("dry-run");
+    const kills = model.calls.flatMap((call, index) =>
+      index >= (first as number) && isChange(call) ? index : [],
+    );
+    expect(kills.length).toBeGreaterThan(4);
+
+    for (const kill of kills) {
+      const world = await changed(target, withMemory(target, "5Gi"));
+      world.fault = (_, index) => (index === kill ? "killed" : undefined);
+      await world.apply();
+      world.fault = () => undefined;
+      world.pass(30);
+
+      const { output } = await world.status();
+      const last = historyOf(world).at(-1);
+      const isDone = last === "3 revert succeeded";
+      expect(output.includes("(not finished)"), output).toBe(!isDone);
+      expect(output.includes("milvusc apply --revision 1"), output).toBe(!isDone);
+
+      // Either command finishes it. The cluster file still has the bad change.
+      const advised = kill % 2 === 0;
+      const { exit, said } = await world.apply(advised ? ["--yes", "--revision", "1"] : ["--yes"]);
+      expect([exit, outputOf(world)], `${model.calls[kill]}\n${said}`).toEqual([
+        advised ? 0 : 1,
+        files,
+      ]);
+      expect(historyOf(world).at(-1), said).toMatch(/succeeded$/);
+      expect((await world.status()).output).toContain("is running");
+    }
+  },
+  120_000,
+);
