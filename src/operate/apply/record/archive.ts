@@ -10,7 +10,7 @@ import { parsed } from "../../cluster/output.ts";
 const revisionFiles = z.object({
   target: z.string(),
   /** The generated files. The main file comes first. */
-  files: z.array(z.object({ path: z.string().check(z.regex(/^\w[\w.-]*$/)), text: z.string() })),
+  files: z.array(z.object({ path: z.string().check(z.regex(/^\.?\w[\w.-]*$/)), text: z.string() })),
   /** On Compose, the main file with what it extends. */
   merged: z.optional(z.string()),
   /** The YAML that a plan compares. */
