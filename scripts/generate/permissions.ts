@@ -25,7 +25,7 @@ const applyPermissions = [
   {
     subcommands: ["create", "replace", "delete"],
     permission: "`get`, `create`, `update`, `patch` and `delete` on `configmaps`",
-    use: "[The lock and saved state](../operate/state.md).",
+    use: "[The lock and saved state](../operate/teams.md#saved-state).",
   },
   {
     subcommands: ["create", "replace"],
@@ -56,8 +56,8 @@ const applyPermissions = [
   },
 ];
 
-/** `get` has rows of its own, `kustomize` runs locally, and `rollout` is only printed as advice. */
-const subcommandsWithoutRow = ["get", "kustomize", "rollout"];
+/** `get` has its own rows, all users may list the APIs, `kustomize` runs locally, and `rollout` is only advice. */
+const subcommandsWithoutRow = ["get", "api-versions", "kustomize", "rollout"];
 
 export function permissionsPage(): string {
   return page([

@@ -29,7 +29,7 @@ test.each(codes.split(/\s/))("%s is a code", async (code) => {
 });
 
 /** Each page, followed by the pages that some of its topics have moved to. */
-const pages = `adopting, application, apply state teams, backups restore, changes impact,
+const pages = `adopting, application, apply teams, backups restore, changes impact,
 checking-yaml yaml-formats, compatibility, compose compose-networks compose-options linux-server,
 connecting, data-check, disks, drain, editors, environments language, existing-deployments,
 gitops gitops-upgrades, groups, helm, high-availability, kubernetes external-access network-policies shared-clusters,
@@ -47,6 +47,8 @@ test.each(pages.split(/,\s/))("%s: the page leads to its topics", async (line) =
 test.each([
   ["changelog", /^# Changelog/m],
   ["removing", /milvusc destroy/],
+  ["state", /milvusc-record-CLUSTER/],
+  ["lock", /TAKE_OVER/],
   ["egress", /network-policies/],
   ["embedding", /embedding-functions/],
   ["ipFamilyPolicy", /own-settings/],

@@ -16,10 +16,11 @@ export const formerPages: Readonly<Record<string, Successor>> = {
   "gitops-changes": { page: "impact" },
   "gitops-releases": { page: "gitops", heading: "Use an existing GitOps release" },
   inheritance: { page: "language", heading: "Inheritance" },
-  lock: { page: "state", heading: "Unlock a cluster" },
+  lock: { page: "teams", heading: "Unlock a cluster" },
   passes: { page: "how-it-works", heading: "Validation passes" },
   "queue-disk": { page: "disks", heading: "Manage the queue's disk" },
   removing: { page: "stopping", heading: "Remove a cluster" },
   security: { page: "network-policies", heading: "Protect the other ports" },
+  state: { page: "teams", heading: "Saved state" },
   tenants: { page: "environments", heading: "Run one cluster per tenant" },
 };

@@ -77,7 +77,6 @@ import scripts_md from "../../../docs/operate/scripts.md?raw";
 import shared_clusters_md from "../../../docs/deploy/shared-clusters.md?raw";
 import sizes_md from "../../../docs/configure/sizes.md?raw";
 import standby_md from "../../../docs/operate/standby.md?raw";
-import state_md from "../../../docs/operate/state.md?raw";
 import status_md from "../../../docs/operate/status.md?raw";
 import stopping_md from "../../../docs/operate/stopping.md?raw";
 import targets_md from "../../../docs/deploy/targets.md?raw";
@@ -171,7 +170,6 @@ export const pages: Readonly<Record<string, string>> = {
   "shared-clusters": shared_clusters_md,
   "sizes": sizes_md,
   "standby": standby_md,
-  "state": state_md,
   "status": status_md,
   "stopping": stopping_md,
   "targets": targets_md,
