@@ -2,6 +2,7 @@
 import type { DiagnosticsJson } from "../../src/base/diagnostics/render/json.ts";
 import { limits } from "../../src/base/diagnostics/render/limit.ts";
 import type { Outcome, ReportJson } from "../../src/operate/apply/report.ts";
+import type { HistoryJson } from "../../src/operate/apply/status/history.ts";
 import type { StatusJson } from "../../src/operate/apply/status/render.ts";
 import type { Diagnosis, Gap } from "../../src/operate/doctor/diagnosis.ts";
 import {
@@ -133,6 +134,21 @@ const apply: Fields<Omit<ReportJson, "differences">> & { differences: string } =
   unchecked: "Skipped checks, each with the reason.",
   notes: "The plan's notes.",
   steps: "The commands that `apply` runs. Empty if the change is refused.",
+  basis: [
+    "What the plan was made from. `--plan` compares it.",
+    {
+      milvusc: "The version of milvusc.",
+      revision: [
+        "The cluster's last revision, or `null`.",
+        { number: "Its number.", time: "When it began." },
+      ],
+      files: [
+        "A hash of each generated file, by its name. It leaves out any value that could be a secret.",
+        {},
+      ],
+      localSteps: "Those of `steps` that only change this checkout.",
+    },
+  ],
   refusals: [
     "Why `apply` refuses the change.",
     { code: "The [refusal's code](refusals.md).", reason: "The problem.", remedy: "What to do." },
@@ -203,6 +219,27 @@ const status: Fields<StatusJson> = {
       number: "Its number.",
       action: "What it did, such as `apply`, `revert` or `stop`.",
       outcome: "`succeeded`, `failed` or `unfinished`.",
+    },
+  ],
+};
+
+const history: Fields<HistoryJson> = {
+  cluster: status.cluster,
+  target: status.target,
+  subject,
+  revisions: [
+    "The last runs that changed the cluster, oldest first.",
+    {
+      number: "The number that `apply --revision` accepts.",
+      time: "When the run began.",
+      commit: "The Git commit of the cluster file, or `null`.",
+      hasUncommittedChanges: "Whether the cluster file differed from that commit.",
+      milvusc: "The version of milvusc.",
+      action: "`apply`, `revert`, `stop`, `upgrade`, `rollback`, `migration` or `password`.",
+      outcome:
+        "`succeeded`, `failed`, or `unfinished` if the run is still going, was interrupted or stopped waiting.",
+      summary: "What changed, as text.",
+      restores: "The revision that a revert or `--revision` applied again, or `null`.",
     },
   ],
 };
@@ -321,6 +358,8 @@ export function jsonPage(): string {
     valueTable("outcome", outcomes),
     "## status",
     fieldTable(status),
+    "## history",
+    fieldTable(history),
     "## doctor",
     fieldTable(doctor),
     valueTable("status", doctorStatuses),

@@ -61,8 +61,9 @@ const weekSeconds = 7 * 24 * 3600;
 /** Returns the seconds of `--timeout`. Throws a `UsageError` for options that do not fit together. */
 export function checkOptions(call: Call): number {
   if (call.has("out") && !call.has("target")) throw new UsageError("--out requires --target NAME");
-  if (call.has("fix") && call.has("dry-run"))
-    throw new UsageError("--fix edits the cluster file, so it can't be combined with --dry-run");
+  const rival = call.has("fix") && ["dry-run", "plan"].find((name) => call.has(name));
+  if (rival)
+    throw new UsageError(`--fix edits the cluster file, so it can't be combined with --${rival}`);
   if (call.operands.includes("-"))
     throw new UsageError("this command can't read from standard input");
 

@@ -2,9 +2,14 @@
 
 import { renderNotice } from "../../base/diagnostics/notice.ts";
 import type { Builder, ProcedureOption, Request } from "../../operate/apply/flow/request.ts";
+import {
+  parseReviewedPlan,
+  type ReviewedPlan,
+} from "../../operate/apply/teamwork/reviewed-plan.ts";
 import { renderBriefly } from "../../operate/apply/wording/warnings.ts";
 import { adviseCommand, repeatChoice, type Selection } from "../../operate/cluster/advice.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
+import { problemOf } from "../../review/repository/files/sources.ts";
 import { writeFolders } from "../build/folders.ts";
 import { printLines } from "../build/report.ts";
 import { type Call, UsageError } from "../command.ts";
@@ -17,7 +22,8 @@ export function readRequest(call: Call, selection: Selection): Request {
   return {
     procedure: chooseProcedure(call),
     isDryRun: call.has("dry-run"),
-    isApproved: call.has("yes"),
+    isApproved: call.has("yes") || call.has("plan"),
+    reviewed: readReviewedPlan(call),
     failOn: limitsOf(call),
     allowed: call.values("allow"),
     revision: chooseRevision(call),
@@ -27,6 +33,16 @@ export function readRequest(call: Call, selection: Selection): Request {
     token: tokenOf(call),
     selection,
   };
+}
+
+function readReviewedPlan({ host, value }: Call): ReviewedPlan | undefined {
+  const name = value("plan");
+  if (name === undefined) return undefined;
+
+  const reading = host.read(name);
+  if (reading.kind !== "text")
+    throw new UsageError(`couldn't read the plan ${name}: ${problemOf(reading)}`);
+  return parseReviewedPlan({ name, text: reading.text });
 }
 
 /** Returns the procedure that was asked for, as in `--upgrade copy`. Throws a `UsageError` for several. */

@@ -27,7 +27,14 @@ export const apply: Command = {
     { name: "dry-run", summary: "show the changes and steps without applying them" },
     {
       name: "yes",
-      summary: "don't ask for confirmation; required to change anything without a terminal",
+      summary: "don't ask for confirmation; without a terminal, you need this or --plan",
+    },
+    {
+      name: "plan",
+      value: "FILE",
+      choices: "files",
+      summary:
+        "apply without asking, but only if the plan is still the one that `--dry-run --format json` saved",
     },
     {
       name: "no-prune",
@@ -81,6 +88,8 @@ export const apply: Command = {
     "after changing the Milvus version, upgrade and keep a rollback copy":
       "milvusc apply --upgrade copy",
     "return to revision 7": "milvusc apply --revision 7",
+    "save a plan for review": "milvusc apply --dry-run --format json > plan.json",
+    "apply that plan, unless something has changed since": "milvusc apply --plan plan.json",
     "apply from a CI job": "milvusc apply --cluster prod --context prod --yes",
   },
   run: async (call) => {

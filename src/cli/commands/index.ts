@@ -5,6 +5,7 @@ export const commands = {
   build: async () => (await import("./build.ts")).build,
   apply: async () => (await import("./apply.ts")).apply,
   status: async () => (await import("./status.ts")).status,
+  history: async () => (await import("./history.ts")).history,
   logs: async () => (await import("./logs.ts")).logs,
   stop: async () => (await import("./stop.ts")).stop,
   destroy: async () => (await import("./destroy.ts")).destroy,
@@ -28,7 +29,16 @@ export const commands = {
 export const commandGroups: Readonly<Record<string, readonly (keyof typeof commands)[]>> = {
   "Work with cluster files": ["init", "check", "build", "fmt", "graph", "compare", "images"],
   "Review existing files": ["diff", "import"],
-  "Operate a cluster": ["apply", "status", "logs", "doctor", "stop", "destroy", "upgrade"],
+  "Operate a cluster": [
+    "apply",
+    "status",
+    "history",
+    "logs",
+    "doctor",
+    "stop",
+    "destroy",
+    "upgrade",
+  ],
   "Help and editors": ["explain", "lsp", "completion"],
 };
 

@@ -9,6 +9,7 @@ import type { Refusal } from "./installer.ts";
 import type { Plan } from "./plan.ts";
 import { listSections, type Section } from "./render.ts";
 import { printStep } from "./steps/print.ts";
+import { describeBasis, type PlanInputs } from "./teamwork/basis.ts";
 
 export type Outcome =
   "planned" | "unchanged" | "applied" | "refused" | "declined" | "failed" | "interrupted";
@@ -20,6 +21,8 @@ export interface Report {
   /** Where the steps run. */
   folder: string;
   plan?: Plan;
+  /** What the plan was made from. */
+  inputs?: PlanInputs;
   refusals: readonly Refusal[];
   failure?: string;
   /** The number of the revision that this run has added. */
@@ -36,11 +39,11 @@ export type ReportJson = ReturnType<typeof toReportJson>;
 /** Returns the JSON of `diff` with further keys. Later releases may only add keys. */
 export function renderJsonReport(report: Report, hide: Hide): string {
   const hideText = (_: string, value: unknown) => (typeof value === "string" ? hide(value) : value);
-  return `${JSON.stringify(toReportJson(report), hideText, 2)}\n`;
+  return `${JSON.stringify(toReportJson(report, hide), hideText, 2)}\n`;
 }
 
-function toReportJson(report: Report) {
-  const { outcome, subject, plan, refusals, failure } = report;
+function toReportJson(report: Report, hide: Hide) {
+  const { outcome, subject, plan, inputs, refusals, failure } = report;
   const { fields = [], removed = [], kept = [], unchecked = [], notes = [] } = plan ?? {};
   return {
     version: 1,
@@ -53,6 +56,7 @@ function toReportJson(report: Report) {
     unchecked: unchecked.map(renderNotice),
     notes,
     steps: plan?.refusals.length === 0 ? plan.steps.map((step) => printStep(step)) : [],
+    basis: plan && inputs && describeBasis(inputs, plan.steps, hide),
     refusals,
     failure,
     revision: report.revision,

@@ -16,6 +16,7 @@ const optionsByCommand = {
   stop: ofLive,
   destroy: ofLive,
   status: ofLive,
+  history: ofLive,
   logs: ofLive,
   doctor: ["cluster", "project", "namespace", "release", "context", "root", "engine"],
   upgrade: ["cluster", "target", "out", "context", "root"],
@@ -73,7 +74,16 @@ export function selectExamined(typed: Choice, program: readonly string[] = []): 
   const value = (option: string) =>
     option === "context" || option === "engine" ? typed.value(option) : undefined;
 
-  const names = ["apply", "stop", "destroy", "status", "logs", "upgrade", "build"] as const;
+  const names = [
+    "apply",
+    "stop",
+    "destroy",
+    "status",
+    "history",
+    "logs",
+    "upgrade",
+    "build",
+  ] as const;
   const others = names.map((name) => [
     name,
     [...program, ...repeatChoice(name, { operands: [], value })],

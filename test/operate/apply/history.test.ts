@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { isNewerRelease, toolVersion } from "../../../src/base/version.ts";
-import { isMissingCommit, readRevision } from "../../../src/operate/apply/record/revision.ts";
+import { findCommit, readRevision } from "../../../src/operate/apply/record/revision.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createRepository } from "../../support/repository.ts";
 import { program, World } from "./world.ts";
@@ -47,7 +47,7 @@ test("a revision has the commit, says whether the file differs from it, and name
 test("only a checkout that is behind or beside the applied commit is missing it", () => {
   const checkout = createCheckout();
   const [first, second] = [checkout.commit("one"), checkout.commit("two")];
-  const isMissing = (applied) => isMissingCommit(host, checkout.file(), applied);
+  const isMissing = ({ commit }) => findCommit(host, checkout.file(), commit) === "missing";
   expect([first, second, { ...first, commit: "ab".repeat(20) }].map(isMissing)).toEqual([
     false,
     false,
@@ -58,32 +58,17 @@ test("only a checkout that is behind or beside the applied commit is missing it"
   expect(isMissing(second)).toBe(true);
 });
 
-test("a shallow clone is missing a commit only if that commit is newer", () => {
+test("a shallow clone knows only the parents of its commit", () => {
   const checkout = createCheckout();
   const first = checkout.commit("one");
-  checkout.commit("two");
+  const second = checkout.commit("two");
+  checkout.commit("three");
   const clone = join(checkout.top, "clone");
   execFileSync("git", ["clone", "--quiet", "--depth=1", `file://${checkout.top}`, clone]);
 
-  const file = { name: join(clone, "cluster.mvs"), text: "two" };
-  expect(isMissingCommit(host, file, first)).toBe(false);
-  expect(isMissingCommit(host, file, { ...first, commitTime: "2999-01-01T00:00:00Z" })).toBe(true);
-});
-
-test("the plan of an old checkout names the commit that it would undo", async () => {
-  const checkout = createCheckout();
-  const [old, now] = [program("k8s"), program("k8s", "standalone { memory 4Gi }")];
-  const [first, second] = [checkout.commit(old), checkout.commit(now)];
-  const world = new World(now);
-  world.host.runGit = (words) => host.runGit(["-C", checkout.top, ...words], "");
-  await world.apply();
-
-  checkout.git("checkout", "--quiet", first.commit);
-  world.edit(old);
-  expect((await world.apply(["--dry-run"])).output).toContain(second.commit.slice(0, 10));
-
-  checkout.git("checkout", "--quiet", "main");
-  expect((await world.apply(["--dry-run"])).output).not.toContain(second.commit.slice(0, 10));
+  const file = { name: join(clone, "cluster.mvs"), text: "three" };
+  expect(findCommit(host, file, second.commit)).toBe("found");
+  expect(findCommit(host, file, first.commit)).toBe("unknown");
 });
 
 test.each([

@@ -354,6 +354,8 @@ export class Kubernetes {
       terms
         .map((term) => term.split("="))
         .every(([key, value = labels[key] ?? ""]) => labels[key] === value);
-    return JSON.stringify({ items: this.#ofResource(resources).filter(matches) });
+    const names = resources === "secrets" && options.includes("--") ? options : undefined;
+    const isNamed = ({ metadata }) => names?.includes(metadata.name) ?? true;
+    return JSON.stringify({ items: this.#ofResource(resources).filter(matches).filter(isNamed) });
   }
 }

@@ -1,5 +1,6 @@
 /** A computer with a program, on which `apply` runs against tools in memory. Time passes only while it waits. */
 import { posix } from "node:path";
+import { showHistory } from "../../../src/cli/apply/history.ts";
 import { showLogs } from "../../../src/cli/apply/logs.ts";
 import { applyProgram, destroyProgram, stopProgram } from "../../../src/cli/apply/run.ts";
 import { showStatus } from "../../../src/cli/apply/status.ts";
@@ -7,6 +8,7 @@ import { parseArguments } from "../../../src/cli/arguments.ts";
 import { apply } from "../../../src/cli/commands/apply.ts";
 import { destroy } from "../../../src/cli/commands/destroy.ts";
 import { doctor } from "../../../src/cli/commands/doctor.ts";
+import { history } from "../../../src/cli/commands/history.ts";
 import { logs } from "../../../src/cli/commands/logs.ts";
 import { status } from "../../../src/cli/commands/status.ts";
 import { stop } from "../../../src/cli/commands/stop.ts";
@@ -39,6 +41,7 @@ export class World {
   readonly helm = new Helm(this);
   readonly docker = new Docker(this);
   host = createMemoryHost();
+  computer = "laptop";
   /** The calls of the last run, without the options for the context. */
   calls = [];
   /** The objects and containers that the last run has changed. */
@@ -99,6 +102,10 @@ export class World {
 
   status(words = []) {
     return this.#run(status, showStatus, words);
+  }
+
+  history(words = []) {
+    return this.#run(history, showHistory, words);
   }
 
   logs(words = []) {
@@ -180,7 +187,7 @@ export class World {
       return ended;
     };
     return {
-      name: "laptop",
+      name: this.computer,
       run,
       now: () => this.time,
       wait: async (seconds) => this.pass(seconds),

@@ -13,6 +13,20 @@ export const ownerRefusals = {
     why: "The data stores may contain only part of the data.",
     help: "Finish that job with the command in the error message.",
   },
+  "stale-plan": {
+    summary: "the generated files or the cluster have changed since the plan in `--plan` was made",
+    why: "milvusc would make changes that nobody has reviewed.",
+    help:
+      "Make a new plan with `milvusc apply --dry-run --format json`, and have that one reviewed. Use the same " +
+      "release of milvusc, the same context and the same options for both commands.",
+  },
+  "undone-revision": {
+    summary: "the plan reverses a change from a revision that your checkout doesn't contain",
+    why: "Someone else's change, such as a hotfix, would be lost.",
+    help:
+      "Find the revision with `milvusc history`, and merge its commit or add its change to the cluster file. In CI, " +
+      "fetch the whole Git history. To undo the change on purpose, run `milvusc apply --allow undone-revision`.",
+  },
   "deleted-namespace": {
     summary: "the cluster's namespace is being deleted",
     why: "Kubernetes won't create anything in that namespace, and will delete its PVCs and Secrets.",

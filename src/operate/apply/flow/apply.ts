@@ -12,6 +12,7 @@ import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printPasswordCommand } from "../secrets/generation.ts";
 import { printStep } from "../steps/print.ts";
+import { refuseIfStale, withTeamFindings } from "../teamwork/check.ts";
 import { describeAccess } from "./access.ts";
 import { readWholePlan } from "./changed-meaning.ts";
 import { conclude } from "./conclusion.ts";
@@ -23,7 +24,6 @@ import {
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
-import { warnOfUndoneApply } from "./history.ts";
 import { checkLoadedReplicas, checkSecretsInUse, weighOutages } from "./outages.ts";
 import { recordEnd, recordStart, refreshRecord } from "./record.ts";
 import { refuseBuild } from "./refused-build.ts";
@@ -69,8 +69,8 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   const plan = await readPlan(session);
   if (isStoppedByEarlierOutput(session, plan)) return refuseBuild(session, planned.plan);
 
-  const checked = await withUpgradeNotes(session, await checkPlan(session, plan));
-  report.plan = checked;
+  const noted = await withUpgradeNotes(session, await checkPlan(session, plan));
+  const checked = await withTeamFindings(session, noted);
   if (checked.refusals.length > 0) {
     // The remedies are procedures, which only apply the cluster file.
     const { withRemedies } = await import("../procedures/remedies.ts");
@@ -133,9 +133,7 @@ async function weighRestarts({ built, cluster }: Session, plan: Plan): Promise<P
 }
 
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
-  const warned = withFindings(plan, {
-    warnings: [...warnOfUndoneApply(session, plan), ...warnOfEarlierOutput(session, plan)],
-  });
+  const warned = withFindings(plan, { warnings: warnOfEarlierOutput(session, plan) });
   if (warned.refusals.length > 0) return warned;
   if (plan.steps.length === 0) return withFindings(warned, await checkSecretsInUse(session, plan));
 
@@ -169,6 +167,8 @@ async function changeCluster(
 
   const { refusals, failure } = await withLock(session, async () => {
     const plan = await readPlan(session);
+    const stale = await refuseIfStale(session, plan);
+    if (stale.length > 0) return { refusals: stale, failure: undefined };
     requireSamePlan(summarizePlan(shown), summarizePlan(plan));
 
     const refusals = await tryOut(session);

@@ -1,7 +1,7 @@
-/** Warns if a run would undo a colleague's apply, and says how to get back after a run has failed. */
+/** Says which checkout a run comes from, and how to get back after a run has failed. */
 
-import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { formatTime } from "../../../base/host/machine.ts";
+import { contentHash } from "../../../base/text/hash.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Plan } from "../plan.ts";
 import type { Revision } from "../record/format.ts";
@@ -9,26 +9,12 @@ import {
   abbreviate,
   type ClusterFiles,
   describeRevision,
-  isMissingCommit,
   readRevision,
 } from "../record/revision.ts";
 import type { Session } from "./session.ts";
 
-const notice = defineNotices({
-  "missing-commit": {
-    effect: "none",
-    text: message`this plan may undo someone else's work.
-      The cluster was last applied on ${"revision"}, and your checkout doesn't contain that commit.
-      Pull or merge it before you apply.`,
-  },
-  "uncommitted-apply": {
-    effect: "none",
-    text: message`this plan may undo changes that were never committed.
-      The cluster was last applied on ${"revision"}, and your checkout doesn't have those changes.`,
-  },
-});
-
-function listClusterFiles({ built, planned }: Session): ClusterFiles {
+/** Returns the cluster file, and the files that it imports. */
+export function listClusterFiles({ built, planned }: Session): ClusterFiles {
   const main = built.resolved.origins.placeOf([]).source;
   const all = planned.request.sources.listClusterFiles();
   return [main, ...all.filter(({ name }) => name !== main.name)];
@@ -36,30 +22,20 @@ function listClusterFiles({ built, planned }: Session): ClusterFiles {
 
 /** Returns the present time, and the commit from which the files of this run come. */
 export function readCheckout(session: Session): Revision {
-  const now = session.environment.machine.now();
-  if (session.restored === undefined)
-    return readRevision(session.host, listClusterFiles(session), now);
+  if (session.restored === undefined) return readOwnCheckout(session);
 
-  const { commit, commitTime, hasUncommittedChanges } = session.restored;
-  return { time: formatTime(now), commit, commitTime, hasUncommittedChanges };
+  const { commit, commitTime, hasUncommittedChanges, checkout } = session.restored;
+  const time = formatTime(session.environment.machine.now());
+  return { time, commit, commitTime, hasUncommittedChanges, checkout };
 }
 
-/** Returns a warning if the plan changes a cluster that was last applied from something this checkout doesn't have. */
-export function warnOfUndoneApply(session: Session, { steps, history }: Plan): readonly Notice[] {
-  const applied = history?.record?.applied;
-  if (applied?.commit === undefined || steps.length === 0) return [];
-
-  const revision = describeRevision(applied);
-  const [main] = listClusterFiles(session);
-  if (isMissingCommit(session.host, main, applied)) return [notice("missing-commit", { revision })];
-
-  // Going back to the commit is the usual way to undo an apply that has failed.
-  const hasSucceeded = applied.time === history?.record?.succeeded?.time;
-  if (!applied.hasUncommittedChanges || !hasSucceeded) return [];
-
-  const checkout = readCheckout(session);
-  const isPlainCommit = checkout.commit === applied.commit && !checkout.hasUncommittedChanges;
-  return isPlainCommit ? [notice("uncommitted-apply", { revision })] : [];
+/** Returns the same for the checkout that has the cluster file, even if this run restores another revision. */
+export function readOwnCheckout(session: Session): Revision {
+  const { host, environment } = session;
+  const files = listClusterFiles(session);
+  const place = `${environment.machine.name}:${host.paths.resolve(host.cwd, files[0].name)}`;
+  const checkout = contentHash(place).slice(0, 4);
+  return { ...readRevision(host, files, environment.machine.now()), checkout };
 }
 
 /** Returns the last lines of a failed run that has changed the cluster. `plan` was made before its first step. */

@@ -20,10 +20,11 @@ import { addUses, closeUses, mayTakeOver } from "../record/allows.ts";
 import type { DataRecord, Holder, Summary } from "../record/format.ts";
 import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
+import { findCommit } from "../record/revision.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
-import { readCheckout } from "./history.ts";
+import { listClusterFiles, readCheckout } from "./history.ts";
 import { beginRevision, describeRun } from "./revisions.ts";
 import { catchFailure, type Session, withLock } from "./session.ts";
 
@@ -137,13 +138,17 @@ export async function refreshRecord(session: Session, plan: Plan, isReady: boole
     );
 }
 
-/** People often apply a change first and commit it afterwards. A run without steps shows which commit has it. */
+/** People often commit or squash a change after they've applied it. A run without steps shows which commit has it. */
 function withCommittedChanges(session: Session, record: DataRecord): DataRecord {
-  if (!record.applied?.hasUncommittedChanges) return record;
+  const { applied } = record;
+  if (applied?.commit === undefined) return record;
 
-  const checkout = readCheckout(session);
-  const isCommitted = checkout.commit !== undefined && !checkout.hasUncommittedChanges;
-  return isCommitted ? { ...record, applied: { ...checkout, time: record.applied.time } } : record;
+  const [main] = listClusterFiles(session);
+  const isKnown =
+    !applied.hasUncommittedChanges && findCommit(session.host, main, applied.commit) === "found";
+  const checkout = isKnown ? undefined : readCheckout(session);
+  const isCommitted = checkout?.commit !== undefined && !checkout.hasUncommittedChanges;
+  return isCommitted ? { ...record, applied: { ...checkout, time: applied.time } } : record;
 }
 
 /** Returns the plan of `destroy`, with the data that only the record knows, and the record itself. */

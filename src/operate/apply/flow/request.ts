@@ -10,6 +10,7 @@ import type { Failure } from "../../cluster/tools.ts";
 import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
 import type { Launch } from "../../scripts/launch.ts";
 import type { Progress, Refusal } from "../installer.ts";
+import type { ReviewedPlan } from "../teamwork/reviewed-plan.ts";
 
 /** A procedure has the name of the option that asks for it. */
 export type ProcedureOption =
@@ -20,8 +21,10 @@ export interface Request {
   /** Set if upgrade.sh or move.sh has started this run. */
   readonly launch?: Launch | undefined;
   readonly isDryRun: boolean;
-  /** Set by `--yes`. */
+  /** Set by `--yes` and `--plan`. */
   readonly isApproved: boolean;
+  /** The plan of `--plan`. */
+  readonly reviewed?: ReviewedPlan | undefined;
   /** The mildest rank of a change that is refused. */
   readonly failOn: readonly Limit[];
   /** The codes of the refusals that `--allow` overrides. */
@@ -41,6 +44,8 @@ export interface Request {
 export interface Printer {
   readonly style: PrettyStyle;
   hideSecretsOf(sources: readonly SourceFile[]): void;
+  /** Returns the text as it would be printed. */
+  prepare(text: string): string;
   print(text: string): void;
   error(text: string): void;
   refusals(refusals: readonly Refusal[]): void;

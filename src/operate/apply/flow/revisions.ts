@@ -11,7 +11,7 @@ import {
   unpackArchive,
 } from "../record/archive.ts";
 import type { SavedRevision } from "../record/format.ts";
-import { addRevision, withOutcome } from "../record/revisions.ts";
+import { addRevision, isManualReturn, withOutcome } from "../record/revisions.ts";
 import { summarizeChanges } from "../wording/summary.ts";
 import { readCheckout } from "./history.ts";
 import { catchFailure, type Session, withLock } from "./session.ts";
@@ -130,6 +130,7 @@ export async function recordWorking(session: Session, plan: Plan): Promise<void>
   const isLast =
     last !== undefined &&
     last.action !== "stop" &&
+    !isManualReturn(last) &&
     (archive === undefined || haveSameFiles(collectFiles(built, cluster), archive[last.number]));
   if (isLast) {
     if (last.outcome !== "succeeded") await recordOutcome(session, "succeeded", last.number);

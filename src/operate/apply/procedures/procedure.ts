@@ -15,6 +15,7 @@ import { refuseNamesake } from "../record/records.ts";
 import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
+import { withTeamFindings } from "../teamwork/check.ts";
 import {
   applyCommand,
   type Decision,
@@ -84,9 +85,8 @@ export async function runProcedure(
   const rename = refuseRename(cluster, procedure, plan);
   if (rename) return refuse(session, [rename]);
 
-  const shown = await describePlan(cluster, procedure, plan);
+  const shown = await withTeamFindings(session, await describePlan(cluster, procedure, plan));
   const { output, report, request } = session;
-  report.plan = shown;
   if (shown.refusals.length > 0)
     return refuse(session, explainRefusals(await withNextEdit(cluster, shown.refusals), shown));
   const unattended = !request.isDryRun && refuseUnattended(session, procedure);

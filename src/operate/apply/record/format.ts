@@ -91,6 +91,8 @@ const revision = z.object({
   commitTime: optionalText,
   /** Set if the cluster file, or a file that it imports, differed from that commit. */
   hasUncommittedChanges: z.optional(z.boolean()),
+  /** Four hex digits of a hash of the computer and the path. That tells checkouts apart, but identifies nobody. */
+  checkout: optionalText,
 });
 
 const savedRevision = z.object({

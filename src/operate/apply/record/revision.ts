@@ -1,4 +1,4 @@
-/** Says when a cluster was applied and from which Git commit, and whether a checkout would undo that apply. */
+/** Says when a cluster was applied and from which Git commit, and whether a checkout contains that commit. */
 
 import { withoutMonitor } from "../../../base/host/git-command.ts";
 import type { GitResult, Host } from "../../../base/host/host.ts";
@@ -36,27 +36,37 @@ function readHead(
   return commit === undefined ? undefined : { commit, commitTime: formatTime(Number(seconds)) };
 }
 
-/** Returns whether this checkout is known to be missing the commit of an earlier apply. */
-export function isMissingCommit(host: Host, file: SourceFile, applied: Revision): boolean {
-  const head = readHead(host, file);
-  const { commit, commitTime } = applied;
-  if (head === undefined || commit === undefined || commit === head.commit) return false;
-
+/** Returns whether the checkout of this file contains a commit. A shallow clone, as in CI, often can't tell. */
+export function findCommit(
+  host: Host,
+  file: SourceFile,
+  commit: string,
+): "found" | "missing" | "unknown" {
   const ask = (...words: readonly string[]) => runGit(host, file.name, ...words);
-  if (ask("merge-base", "--is-ancestor", commit, "HEAD")?.status === 0) return false;
+  if (ask("merge-base", "--is-ancestor", commit, "HEAD")?.status === 0) return "found";
+  if (!isShallow(host, file)) return "missing";
 
-  // A shallow clone, as in CI, has no earlier commits. There, only an older date shows that the checkout is behind.
-  const isShallow = ask("rev-parse", "--is-shallow-repository")?.output.trim() === "true";
-  return !isShallow || (commitTime !== undefined && head.commitTime < commitTime);
+  // The text of a commit names its parents even if they weren't fetched.
+  const [header = ""] = ask("cat-file", "commit", "HEAD")?.output.split("\n\n") ?? [];
+  return header.split("\n").includes(`parent ${commit}`) ? "found" : "unknown";
+}
+
+export function isShallow(host: Host, { name }: SourceFile): boolean {
+  return runGit(host, name, "rev-parse", "--is-shallow-repository")?.output.trim() === "true";
 }
 
 /** Returns a phrase such as `2027-01-05 08:10 UTC, from commit 3f2a9c1d0b`. */
 export function describeRevision({ time, commit, hasUncommittedChanges }: Revision): string {
-  const minute = `${time.slice(0, 16).replace("T", " ")} UTC`;
+  const minute = `${toMinute(time)} UTC`;
   if (commit === undefined) return minute;
 
   const changes = hasUncommittedChanges ? " with uncommitted changes" : "";
   return `${minute}, from commit ${abbreviate(commit)}${changes}`;
+}
+
+/** Returns a time of ISO 8601 as `2027-01-05 08:10`. */
+export function toMinute(time: string): string {
+  return time.slice(0, 16).replace("T", " ");
 }
 
 export function abbreviate(commit: string): string {

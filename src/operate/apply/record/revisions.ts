@@ -28,6 +28,11 @@ export function withOutcome(
   );
 }
 
+/** Returns whether `apply --revision` made this revision. It changes no cluster file, so no commit has that decision. */
+export function isManualReturn({ action, restores }: SavedRevision): boolean {
+  return restores !== undefined && action !== "revert";
+}
+
 /** Returns the last revision with which Milvus was seen to work. */
 export function findLastWorking(revisions: readonly SavedRevision[]): SavedRevision | undefined {
   return revisions.findLast(({ action, outcome }) => outcome === "succeeded" && action !== "stop");

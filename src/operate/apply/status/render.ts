@@ -157,7 +157,8 @@ function hasLog(problem: Problem): boolean {
   return problem.kind === "fault" && (isCrash(problem.fault) || problem.fault.kind === "unready");
 }
 
-function alignColumns(table: readonly (readonly string[])[]): readonly string[] {
+/** Returns the rows as lines, with two spaces between the columns. */
+export function alignColumns(table: readonly (readonly string[])[]): readonly string[] {
   const rows = table.map((row) => row.map(oneLine));
   const widthOf = (column: number): number =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0));

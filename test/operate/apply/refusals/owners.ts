@@ -5,6 +5,18 @@ import { addLock, answer, type Example } from "./example.ts";
 const [compose, k8s, helm] = ["compose", "k8s", "helm"].map((target) => program(target));
 const memory = "standalone { memory 4Gi }";
 
+async function savePlan(world) {
+  world.host.writeFile("plan.json", (await world.apply(["--dry-run", "--format=json"])).output);
+}
+
+async function applyElsewhere(world, text) {
+  const { host, computer } = world;
+  world.clone(text);
+  world.computer = "desk";
+  await world.apply();
+  Object.assign(world, { host, computer });
+}
+
 export const ownerExamples: readonly Example[] = [
   {
     code: "locked-cluster",
@@ -18,6 +30,34 @@ export const ownerExamples: readonly Example[] = [
     installed: k8s,
     prepare: (world) =>
       addLock(world, { job: "move", unfinished: "yes", step: "copy", finish: "sh move.sh" }),
+  },
+  {
+    code: "stale-plan",
+    when: "the cluster file was edited after the review",
+    installed: k8s,
+    program: program("k8s", memory),
+    async prepare(world) {
+      await savePlan(world);
+      world.edit(program("k8s", "standalone { memory 6Gi }"));
+    },
+    command: "apply --plan plan.json",
+  },
+  {
+    code: "stale-plan",
+    when: "a colleague has applied another change after the review",
+    installed: k8s,
+    program: program("k8s", "config { log.level warn }"),
+    async prepare(world) {
+      await savePlan(world);
+      await applyElsewhere(world, program("k8s", memory));
+    },
+    command: "apply --plan plan.json",
+  },
+  {
+    code: "undone-revision",
+    when: "a colleague has applied a hotfix that isn't committed",
+    installed: k8s,
+    prepare: (world) => applyElsewhere(world, program("k8s", memory)),
   },
   {
     code: "deleted-namespace",

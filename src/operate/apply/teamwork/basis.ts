@@ -1,0 +1,55 @@
+/** Defines the basis of a plan: the files and the revision that it was made from. `apply --plan` compares it. */
+import * as z from "zod/mini";
+import { contentHash } from "../../../base/text/hash.ts";
+import { toolVersion } from "../../../base/version.ts";
+import type { OutputFile } from "../../../compiler/emit/artifact.ts";
+import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { changedFields, printField } from "../fields.ts";
+import type { SavedRevision } from "../record/format.ts";
+import { printStep } from "../steps/print.ts";
+import { changesCluster, type Step } from "../steps/step.ts";
+
+export const basisSchema = z.object({
+  milvusc: z.string(),
+  revision: z.nullable(z.object({ number: z.number(), time: z.string() })),
+  files: z.record(z.string(), z.string()),
+  /** The steps that only this checkout needs, such as copying a password into `.env`. */
+  localSteps: z.array(z.string()),
+});
+
+export type Basis = z.infer<typeof basisSchema>;
+
+export interface PlanInputs {
+  readonly files: readonly OutputFile[];
+  readonly revisions: readonly SavedRevision[];
+}
+
+/** Returns the basis as the JSON plan has it. `hide` takes the known secrets out of a text. */
+export function describeBasis(
+  { files, revisions }: PlanInputs,
+  steps: readonly Step[],
+  hide: (text: string) => string,
+): Basis {
+  const last = revisions.at(-1);
+  const hashes = files.map((file) => [file.path, contentHash(hide(selectPublicContent(file)))]);
+  return {
+    milvusc: toolVersion,
+    revision: last ? { number: last.number, time: last.time } : null,
+    files: Object.fromEntries(hashes),
+    localSteps: steps.filter((step) => !changesCluster([step])).map((step) => printStep(step)),
+  };
+}
+
+/**
+ * Returns what a plan could print of a file. People attach plans to pull requests, and anyone could test guesses against
+ * a hash of a password, or of a checksum that depends on one. That includes the checksum in the file's first comment.
+ */
+function selectPublicContent({ path, text }: OutputFile): string {
+  if (!/\.ya?ml$/.test(path)) return text.replaceAll(/^#.*\n/gm, "");
+
+  const documents = loadYaml({ name: path, text }).value?.documents ?? [];
+  return documents
+    .flatMap(({ value }) => changedFields(undefined, value))
+    .map(printField)
+    .join("\n");
+}
