@@ -57,6 +57,19 @@ test.each([
 });
 
 test.each([
+  ["2.6.11", "woodpecker, minio", "30m"],
+  ["2.6.11", "kafka, minio(4) { sync on; heal on }", "30m"],
+  ["2.6.11", "woodpecker, minio(4) { sync on; heal on }", "2m"],
+  ["2.6.15", "woodpecker, minio(4) { sync on; heal on }", "2m"],
+  ["2.6.16", "woodpecker, minio(4) { sync on; heal on }", undefined],
+])("Milvus %s with %s gives a channel %s to open", async (version, stores, expected) => {
+  const { files } = await build(program("compose", `storage ${stores}`, { version }));
+  const { standalone } = parse(files["deploy/compose.yaml"], { merge: true }).services;
+
+  expect(standalone.environment[timeout]).toBe(expected);
+});
+
+test.each([
   ["2.6.22", "", true],
   ["2.6.11", "storage woodpecker, local", true],
   ["2.6.11", s3("s3.example.com"), true],

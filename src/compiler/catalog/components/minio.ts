@@ -27,7 +27,7 @@ export const minioServer: ServerFacts = {
     user: ["MINIO_ROOT_USER", "MINIO_ACCESS_KEY"],
     password: ["MINIO_ROOT_PASSWORD", "MINIO_SECRET_KEY"],
   },
-  // It fails without a write quorum.
+  // It fails without a write quorum, but passes on a member that has yet to reconnect its peers' drives.
   healthPath: "/minio/health/cluster",
   diskMetrics: minioDiskMetrics,
 };

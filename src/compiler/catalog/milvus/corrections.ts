@@ -45,8 +45,17 @@ export const corrections: readonly Correction[] = [
     ...forKey("streaming.walBalancer.operationTimeout"),
     value: "30m",
     // With this value, a busy channel has time to recover.
-    appliesTo: ({ line, milvusVersion }) =>
-      line.name === "2.6" && !isAtLeast(milvusVersion, "2.6.12"),
+    appliesTo: (context) =>
+      context.line.name === "2.6" &&
+      !isAtLeast(context.milvusVersion, "2.6.12") &&
+      !mayKeepBrokenWriter(context),
+  },
+  {
+    // Four times the default of 2.6.11, which was too short for some channels.
+    ...forKey("streaming.walBalancer.operationTimeout"),
+    value: "2m",
+    // With this value, a channel whose first write was refused is opened again after 2 minutes, and not after 30.
+    appliesTo: mayKeepBrokenWriter,
   },
   {
     // The SDK asks for the machine's region before Milvus sets its own (milvus-io/milvus
@@ -125,6 +134,19 @@ export function listRoleSwitches(product: string, milvusVersion: string): readon
 export function correctionOf({ name, value }: Variable): Correction | undefined {
   return corrections.find(
     (correction) => correction.variable === name && correction.value === value,
+  );
+}
+
+/**
+ * A store with several members refuses writes while they reconnect. Before 2.6.16, Milvus then retries with a writer
+ * that Woodpecker has closed, until the operation times out (milvus-io/milvus#49636).
+ */
+function mayKeepBrokenWriter({ queue, objects, line, milvusVersion }: ClusterContext): boolean {
+  return (
+    queue.product.name === "woodpecker" &&
+    objects.count > 1 &&
+    line.name === "2.6" &&
+    !isAtLeast(milvusVersion, "2.6.16")
   );
 }
 
