@@ -28,6 +28,7 @@ import type { DataRecord } from "./record/format.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
 import { warnAfterStop } from "./record/long-stop.ts";
 import { warnOfDroppedProtections } from "./record/protections.ts";
+import { findRefusedMilvus, withoutMilvus, withRefusal } from "./record/refused.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
 import { overruleUnstarted } from "./record/unstarted.ts";
@@ -74,10 +75,14 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const found = { installed: compared?.installedView, missing, wanted };
 
   const { evidence } = installed;
-  const overruled = evidence && overruleUnstarted(found, unstarted, evidence, platform);
+  const refused = evidence && findRefusedMilvus(found, evidence);
+  const overruled = refused
+    ? withoutMilvus(found)
+    : evidence && overruleUnstarted(found, unstarted, evidence, platform);
   const sides = overruled ?? found;
   const presence = measurePresence(sides);
-  const history = evidence && weighVersions(readHistory(evidence, sides), evidence);
+  const history =
+    evidence && weighVersions(withRefusal(readHistory(evidence, sides), refused), evidence);
 
   // Where no workload exists, only an object that cannot change is in the way.
   const hasWorkloads = (presence !== "none" && !overruled) || installed.hasOrphanedPods;

@@ -108,6 +108,7 @@ export class Docker {
     );
     if (verb === "stop") for (const { State } of named) State.Status = "exited";
     if (verb === "rm") for (const container of named) this.remove(container);
+    if (verb === "logs") return named.map(({ log = "" }) => log).join("");
     if (verb === "exec") throw "permission denied";
     if (verb !== "compose") return "";
     if (words.includes("version")) return "2.40.0";

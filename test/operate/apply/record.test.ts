@@ -540,6 +540,61 @@ test("neither does a store that has never started", async () => {
   expect(await verdict(world, text)).toBe("data-left-behind");
 });
 
+describe.each(targets)("%s: after the data check has refused an older Milvus", (target) => {
+  const withVersion = (version) => program(target, "", { version });
+
+  /** The refusal is printed by the script's own code, so that a new wording can't go unnoticed. */
+  async function refused(newer, later = "") {
+    const script = readFileSync("src/compiler/emit/data-check/8-verdict.sh", "utf8");
+    const [refuse] = /^refuse_older_line\(\) \{.*?^\}/ms.exec(script);
+    const command = `print_accept_commands() { :; }; ${refuse}; own_line=2.6 newer=${newer} refuse_older_line`;
+    const said = execFileSync("bash", ["-c", command], { encoding: "utf8" });
+
+    const world = await installed(withVersion("2.6.27"));
+    const lines = `${said.replace(/^(?=.)/gm, "data check: ")}${later}`.trim().split("\n");
+    const container = world.docker.containers.find(({ Name }) => Name.includes("standalone"));
+    if (container) {
+      container.State = { Status: "restarting", ExitCode: 1, StartedAt: world.now() };
+      container.log = lines.map((line) => `${world.now()} ${line}\n`).join("");
+    }
+    const message = later || `data check: ${said}`;
+    for (const { metadata, status } of world.kubernetes.ofKind("Pod")) {
+      if (!metadata.name.includes("standalone")) continue;
+      status.conditions = [{ type: "Ready", status: "False", lastTransitionTime: world.now() }];
+      Object.assign(status.containerStatuses[0], {
+        ready: false,
+        restartCount: 3,
+        state: { waiting: { reason: "CrashLoopBackOff" } },
+        lastState: { terminated: { reason: "Error", exitCode: 1, message } },
+      });
+    }
+    return world;
+  }
+
+  test.each([
+    ["3.0.6", "3.0.6", ""],
+    ["3.0", "3.0.6", ""],
+    ["3.0.6", "3.0.1", "older-milvus"],
+    // The user may have accepted the data since, so the data check decides again.
+    ["3.0.6", "2.6.27", ""],
+  ])("because of %s, the verdict for %s is %j", async (newer, version, code) => {
+    expect(await verdict(await refused(newer), withVersion(version))).toBe(code);
+  });
+
+  test("the plan says what the data check found", async () => {
+    const world = await refused("3.0.6");
+    world.clone(withVersion("3.0.6"));
+    expect((await world.apply(["--dry-run"])).said).toContain(
+      "didn't let Milvus 2.6.27 start, because Milvus 3.0.6 has used the data",
+    );
+  });
+
+  test("a Milvus that has started since counts again", async () => {
+    const world = await refused("3.0.6", "panic: out of luck");
+    expect(await verdict(world, withVersion("3.0.6"))).toBe("other-milvus-line");
+  });
+});
+
 test("the refusal says if plain commands have changed the stores, and not the program", async () => {
   const world = await installed(program("compose"));
   const wrong = program("compose", "config { minio.bucketName wrong }");

@@ -81,7 +81,8 @@ export function findUpgradedVersion(
   { built }: Session,
   { installedView, history }: Plan,
 ): string | undefined {
-  const last = history?.source === "record" ? history.last.milvus : installedView?.milvus.text;
+  const isRemembered = history?.source === "record" || history?.refusal !== undefined;
+  const last = isRemembered ? history.last.milvus : installedView?.milvus.text;
   const from = last?.match(/^\d+\.\d+\.\d+/)?.[0];
   const to = built.resolved.deployment.milvusVersion;
   return from !== undefined && compareVersions(from, to) < 0 ? from : undefined;

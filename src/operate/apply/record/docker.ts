@@ -37,6 +37,7 @@ import {
   type Survey,
   withoutOutdated,
 } from "./records.ts";
+import { readRefusalInLogs } from "./refused.ts";
 import { findIgnoredProject, refuseRename, refuseTakeOver, selectVolumes } from "./renames.ts";
 import { summarizeView } from "./summary.ts";
 
@@ -89,6 +90,7 @@ export class ProjectRecords implements Records {
       isReady: roles.some(
         ({ state, health = "healthy" }) => state === "running" && health === "healthy",
       ),
+      refusedFor: await readRefusalInLogs(this.#project, containers),
       tags: [...roles, ...tasks].map((container) => ({
         tag: releaseOf(container.image),
         source: "container",

@@ -9,6 +9,7 @@ import { dataOf } from "../../../review/changes/subject.ts";
 import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
 import { migratePasswords } from "./migrations/old-records.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
+import type { RefusedMilvus } from "./refused.ts";
 import { summarizeView } from "./summary.ts";
 
 /** What is known of the data besides the workloads. */
@@ -29,6 +30,8 @@ export interface History extends Evidence {
   readonly source: "workloads" | "record" | "output" | "nothing";
   /** `weighVersions` sets it if a newer Milvus may have run. */
   readonly doubt?: Doubt;
+  /** Set if the data check has refused the installed Milvus, and has thereby told the version. */
+  readonly refusal?: RefusedMilvus;
   /** The volumes, folders and PVCs that exist. */
   readonly existing: readonly string[];
   /** The volumes and folders that have the data from before a move. */

@@ -16,6 +16,7 @@ import {
   type Survey,
   withoutOutdated,
 } from "./records.ts";
+import { findRefusalInPods } from "./refused.ts";
 
 const claimSpec = z.object({
   storageClassName: z.optional(z.string()),
@@ -68,6 +69,7 @@ export class NamespaceRecords implements Records {
       moved: [],
       named: [],
       isReady: labelled.some((object) => isMilvusPod(object) && isReady(object)),
+      refusedFor: findRefusalInPods(labelled.filter(isMilvusPod)),
       tags: labelled.flatMap(readTag),
       find: ({ kind, source }) =>
         kind === "claim" && forbidden.length === 0

@@ -48,6 +48,8 @@ export interface Survey {
   readonly isReady: boolean;
   /** The tags of Milvus' image that containers have, and that the labels of other objects name. */
   readonly tags: readonly ImageTag[];
+  /** The newer version or line of Milvus because of which the data check refuses a container. */
+  readonly refusedFor?: string | undefined;
   /** Returns what exists of a disk. Undefined if that cannot be seen from here. */
   find(
     disk: Pick<DiskSummary, "kind" | "source" | "folder" | "hasDevice">,

@@ -24,15 +24,19 @@ export function describeStart({ source, existing }: History): string | undefined
 
 /** Returns the note that says what the program was compared with. */
 export function describeHistory(history: History): readonly string[] {
-  const { source, last, existing, doubt } = history;
+  const { source, last, existing, doubt, refusal } = history;
   if (isOfOtherProject(history)) return [];
+  if (refusal)
+    return [
+      `The data check didn't let Milvus ${refusal.refused} start, because Milvus ${refusal.newer} has used the data.`,
+    ];
   if (doubt)
     return [
       `Milvus ${doubt.newer[0].version} may already have used this data: ${nameSources(history, doubt)}.`,
     ];
   if (source === "record")
     return [
-      `The cluster is stopped. According to its saved state, the data was last used by ${nameMilvus(last)}.`,
+      `The cluster is stopped. Its saved state has ${nameMilvus(last)}, and doesn't include upgrades by other tools.`,
     ];
   if (source === "workloads" || existing.length === 0) return [];
 
@@ -123,6 +127,8 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
   const { source, last, wanted, doubt } = history;
   const { code, remedy } = refusal;
   const isUpgrade = seriesCodes.includes(code);
+  if (history.refusal && !doubt && code === "older-milvus")
+    return { ...refusal, remedy: [`Set \`milvus ${last.milvus}\` in the cluster file.`] };
   if (doubt && code === "older-milvus") return refuseInDoubt(refusal, history, doubt);
   if (source === "nothing") return refusal;
   if (source === "workloads")
@@ -149,8 +155,7 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
     return {
       ...refusal,
       remedy: [
-        `Set \`milvus ${last.milvus}\` in the cluster file, because that version last used the data, ` +
-          `according to ${sourceTitles[source]}.`,
+        `Set \`milvus ${last.milvus}\` in the cluster file, because ${sourceTitles[source]} has that version.`,
         orForget,
       ],
     };
