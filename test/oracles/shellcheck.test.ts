@@ -24,6 +24,8 @@ const programs = [
   `standalone < ${bucket}; credentials secret s; tls on { ca secret c } } >`,
   'standalone < external etcd "e:2379" { credentials secret e; tls on { certificate secret c } } >',
   "standalone < storage kafka >",
+  "standalone < storage kafka, minio(4) >",
+  "standalone < storage seaweedfs >",
   "distributed < >",
   `distributed < ${bucket} } >`,
 ];

@@ -106,17 +106,20 @@ function metadataParts(deployment: Deployment): readonly string[] {
 const withOldCurl = /^2\.[0-4]\./;
 
 function objectParts(deployment: Deployment): readonly string[] {
-  const { product, placement } = dependencyOf(deployment, "objects");
+  const { product, placement, members } = dependencyOf(deployment, "objects");
   if (placement === "inside") return ["objects", "local"];
   if (product === "azure" || clientLogin(deployment, "objects") === undefined) return [];
   const { objectPrefix } = deployment.dataNames;
+  const hasMembers = placement === "deployed" && members > 1;
   const isPlain = typeof objectPrefix === "string" && /^[\w./-]*$/.test(objectPrefix);
   return [
     "objects",
     "s3",
     placement === "external" ? "external-s3" : "own-s3",
     withOldCurl.test(deployment.milvusVersion) ? "own-signature" : "curl-signs",
-    ...(product === "seaweedfs" ? ["late-writes"] : []),
+    // Members that start together retry each other's drives only every 15 seconds.
+    ...(product === "seaweedfs" || hasMembers ? ["late-writes"] : []),
+    ...(hasMembers ? ["store-members"] : []),
     ...(isPlain ? [] : ["odd-prefix"]),
     ...(authorityFile(deployment) === undefined ? [] : ["private-ca"]),
   ];

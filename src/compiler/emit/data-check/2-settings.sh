@@ -1,4 +1,3 @@
-#if etcd
 # --- Milvus' settings. As for Milvus, variables win over files, and keys may be spelt in any way.
 
 file_settings() {
@@ -57,5 +56,4 @@ objects="the bucket $bucket/$prefix"
 #if local
 folder=$(setting localStorage.path /var/lib/milvus/data | as_folder)
 objects="the folder $folder"
-#end
 #end

@@ -1,4 +1,3 @@
-#if etcd
 # --- Requests. Each sets `answer`. An error is never taken for an empty store.
 
 ask() { # CURL_OPTION...: fails if the store is down
@@ -62,8 +61,8 @@ log_in() {
   token=$(echo "$answer" | grep -oE '"token":"[^"]+' | cut -d'"' -f4)
 }
 #end
-encoded() { printf '"%s"' "$(printf %s "$1" | base64 -w0)"; }
 #if etcd-server|objects
+encoded() { printf '"'; printf %s "$1" | base64 -w0; printf '"'; }
 range() { echo "{\"key\":$(encoded "$1$3"),\"range_end\":$(encoded "$1~"),$2}"; } # PREFIX OPTIONS FIRST_KEY
 #end
 #if etcd-server
@@ -88,12 +87,11 @@ etcd_has() {
 # Sets `etcd`: empty, started (Milvus has run with it) or filled (it has collections).
 read_etcd() {
   coordinator="$meta"root-coord
-  if etcd_has "$coordinator/database/collection-info/" || etcd_has "$coordinator/collection/"; then
-    etcd=filled
-  elif etcd_has "$coordinator/"; then
-    etcd=started
-  else
+  if ! etcd_has "$coordinator/"; then
     etcd=empty
+  elif etcd_has "$coordinator/database/collection-info/" || etcd_has "$coordinator/collection/"; then
+    etcd=filled
+  else
+    etcd=started
   fi
 }
-#end

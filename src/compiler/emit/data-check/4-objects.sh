@@ -56,7 +56,8 @@ s3_login() { # METHOD PATH QUERY HASH
 s3_user=$(escaped "$MINIO_ACCESS_KEY_ID:$MINIO_SECRET_ACCESS_KEY")
 #end
 s3_options() { # METHOD PATH QUERY BODY: curl reads these from a pipe, which no process list shows
-  hash=$(printf %s "$4" | sha256)
+  hash=e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855 # of an empty body
+  [ -z "$4" ] || hash=$(printf %s "$4" | sha256)
 #if own-signature
   s3_login "$1" "$base/$2" "$3" "$hash"
 #end
@@ -68,6 +69,9 @@ s3_options() { # METHOD PATH QUERY BODY: curl reads these from a pipe, which no 
   [ -z "$4" ] || printf '%s\n' "data $4" 'header "Content-Type: text/plain"'
 #if own-s3
   echo 'noproxy *'
+#end
+#if store-members
+  [ -z "$member" ] || echo "connect-to ::$member:"
 #end
 #if private-ca
   echo "cacert \"$DATA_CHECK_CA\""
@@ -116,18 +120,38 @@ list_collections() { list insert_log/; }
 has_log() { list wp/ && [[ $answer =~ wp/[0-9]+/\</Prefix\> ]]; }
 #end
 get_mark() { get "$prefix"milvusc-mark; }
-#if !late-writes
 put_mark() { s3 PUT "$prefix"milvusc-mark "" "$1" && [[ $answer == *'HTTP 200' ]]; }
-#end
 #if late-writes
-# For 15 seconds after its start, SeaweedFS answers but takes no write. After a reboot, only this holds Milvus back.
-put_mark() {
-  deadline=$((SECONDS + 20))
-  until s3 PUT "$prefix"milvusc-mark "" "$1"; do
-    [[ $is_start && $SECONDS -lt $deadline ]] || return
-    sleep 1
+
+# For about 15 seconds after its start, this store can pass its health checks and still refuse writes.
+# A Milvus that starts then may stay unable to write, although it reports itself healthy.
+accepts_writes() {
+  probe="$prefix"milvusc-probe-$(random)
+  s3 PUT "$probe" "" probe || return
+  s3 DELETE "$probe" || true
+}
+#if store-members
+member_addresses() {
+#if compose
+  members=$host
+#end
+#if k8s
+  members=$(echo "$host" | sed 's/^[^.]*/&@headless@/')
+#end
+  getent ahosts "$members" | awk '$2 == "STREAM" { print $1 ~ /:/ ? "[" $1 "]" : $1 }'
+}
+#end
+require_writes() {
+  has_bucket || s3 PUT "" # Milvus would create it next.
+  accepts_writes || waiting_for "the object store to accept writes"
+#if store-members
+  # Milvus may connect to any member that is up.
+  for member in $(member_addresses); do
+    ask --noproxy '*' --connect-to "::$member:" "$address/minio/health/live" || continue
+    accepts_writes || waiting_for "the object store to accept writes"
   done
-  [[ $answer == *'HTTP 200' ]]
+  member=
+#end
 }
 #end
 #end

@@ -62,17 +62,16 @@ read_marks() {
 
 # A number that changes when Milvus' metadata grows or shrinks.
 #if woodpecker
-# Inserts add no key, but move a checkpoint, so its revision is added. etcd limits a request to 128 keys.
+# Inserts add no key, but move a checkpoint, so its revision is added. etcd limits a request to 128 ranges.
 #end
-state_request="{\"success\":[{\"request_range\":$(range "$meta" '"count_only":true')}"
+state_ranges="{\"request_range\":$(range "$meta" '"count_only":true')}"
 #if woodpecker
-state_request+=$(echo "$channels" | head -n 127 | while read -r channel; do
+state_ranges+=$(echo "$channels" | head -n 125 | while read -r channel; do
   printf ',{"request_range":{"key":%s,"keys_only":true}}' "$(encoded "$checkpoints$channel/consume-checkpoint")"
 done)
 #end
-state_request+="]}"
 state_of_etcd() {
-  ask_etcd kv/txn "$state_request"
+  ask_etcd kv/txn "{\"success\":[$state_ranges]}"
   echo "$answer" | tr '{,' '\n' | awk -F'"' '
     $2 == "count" && !count { count = $4 }
     $2 == "mod_revision" && $4 + 0 > revision { revision = $4 + 0 }

@@ -58,16 +58,14 @@ keep_record() {
 } 2>/dev/null
 #end
 #if k8s
-#if etcd
 #if objects
 # The consent names the present state of the stores, so it does not cover a later loss.
 consent() { echo "$mark $collections $etcd_mark none" | grep -oE '\S+' | head -n 1; }
 #end
 #if !objects
-consent() { echo none; }
+consent() { echo "$line_consent none" | grep -oE '\S+' | head -n 1; }
 #end
 is_accepted() { [[ $DATA_CHECK_AFRESH && $DATA_CHECK_AFRESH == "$(consent)" ]]; }
-#end
 
 compare_record() {
   [[ $DATA_CHECK_RECORDED && $DATA_CHECK_RECORDED != "$DATA_CHECK_STORES" ]] || return

@@ -1,8 +1,8 @@
-#if etcd
 # --- The verdict. The first row that matches decides, and states without a row may start.
 # `refuse` keeps Milvus from starting, and warns while it runs. `stop` also ends a running Milvus.
 
 decide() {
+#if keeps|queue-folder
 #if held
   if has_lost_all; then marks=lost; fi
 #end
@@ -38,6 +38,8 @@ decide() {
     */*/*/empty) refuse "etcd has collections, but the queue in $queue_folder, with their newest rows, is empty." ;;
 #end
   esac
+#end
+  [ -z "$newer" ] || is_accepted || refuse_older_line
 }
 #if objects
 copied="If only its object milvusc-mark is old, a copy has skipped it (mc mirror without --overwrite) or overwritten it."
@@ -46,6 +48,27 @@ power_cut="A power cut can cause this: the object store then loses what it took 
 #if held
 deleted="If you deleted the data on purpose: docker compose down -v deletes this record and ALL volumes."
 #end
+
+refuse_older_line() {
+  printf '%s\n' "Milvus is not started: this is Milvus $own_line, but the newer Milvus $newer has used this data." \
+    "No data was changed." \
+    "To lose nothing, start Milvus $newer or later. These files may be from an old checkout." \
+    "To go back, roll back or restore a backup from before the upgrade. See: milvusc explain upgrades" \
+    "To start the older Milvus anyway, copy all stores first. It may be unable to read the data, or may DAMAGE it:"
+  print_accept_commands
+  exit
+}
+print_accept_commands() {
+#if compose
+  echo "  docker compose run --rm -e ACCEPT=1 @service@"
+  echo "  docker compose restart && docker compose up -d --wait"
+#end
+#if k8s
+  echo "  kubectl create configmap data-check-afresh --from-literal=newest=$(consent)" \
+    "--dry-run=client -o yaml | kubectl -n @namespace@ apply -f -"
+#end
+}
+#if keeps|queue-folder
 
 stop() { outcome="Milvus is stopped" refuse "$@"; }
 refuse() { # CAUSE HINT
@@ -91,14 +114,8 @@ explain_accept() {
 #if !objects
   echo "To take the stores as they are, copy all of them first. Milvus will DELETE what etcd does not know:"
 #end
-#if compose
-  echo "  docker compose run --rm -e ACCEPT=1 @service@"
-  echo "  docker compose restart && docker compose up -d --wait"
-#end
-#if k8s
-  echo "  kubectl create configmap data-check-afresh --from-literal=newest=$(consent)" \
-    "--dry-run=client -o yaml | kubectl -n @namespace@ apply -f -"
-#end
+  print_accept_commands
+  [ -z "$newer" ] || echo "That also starts Milvus $own_line on the data of the newer Milvus $newer, which may DAMAGE it."
 #if woodpecker
 #if s3
   [[ $marks != older-etcd || ! $is_logged ]] ||
@@ -135,6 +152,7 @@ explain_empty_start() {
   echo "  kubectl -n @namespace@ delete configmap data-check --ignore-not-found   # and apply again"
 #end
 }
+#end
 
 # The metadata is still compared with the record, and with the folder of a queue.
 without_objects() { # REASON
@@ -142,6 +160,7 @@ without_objects() { # REASON
   [ "$marks" != former ] || marks="older-objects"
 #end
   decide
+  keep_line
 #if compose
   [ "$DATA_CHECK_DOES" = compare ] || keep_record
 #end
@@ -173,17 +192,12 @@ describe_pass() {
 #end
 }
 #end
-#end
 
 look() {
   [ -z "$is_start" ] || compare_record
 #if roles
   [ "$DATA_CHECK_DOES" != record ] || end_look "passed: this role only compares the record"
 #end
-#if !etcd
-  end_look "passed: the record; not checked: the object store, because only S3 with access keys can be asked"
-#end
-#if etcd
   [ -z "$unreadable" ] || not_checked "the check cannot read $unreadable in Milvus' configuration files"
 #if own-layout
   [ "$(setting metastore.type etcd)" = etcd ] || not_checked "the metadata is not in etcd"
@@ -191,8 +205,11 @@ look() {
 #if etcd-login
   log_in
 #end
+#if keeps|queue-folder
   marks=unasked segments=fine queue=fine
+#end
   read_etcd
+  read_line
 #if queue-folder
   read_queue
 #end
@@ -210,6 +227,10 @@ look() {
   [[ ! $is_logged || $queue == unread ]] || compared_log=" and the ends of Woodpecker's log"
 #end
   decide
+#if late-writes
+  [ -z "$awaits_writes" ] || require_writes
+#end
+  keep_line
   describe_pass
   [ "$DATA_CHECK_DOES" != compare ] || return
   if ! keep_marks; then
@@ -218,7 +239,6 @@ look() {
   fi
 #if compose
   keep_record || echo "warning: $record cannot be written"
-#end
 #end
 #end
 }

@@ -22,6 +22,7 @@ report() { # says a pass once, and anything else every five minutes
 }
 
 is_start=yes
+[ -n "$DATA_CHECK_DOES" ] || is_coordinator=yes
 #if compose
 # The service @service@ has no command to start. It only looks, or leaves the note.
 if [ $# = 0 ]; then
@@ -38,14 +39,34 @@ if [ $# = 0 ]; then
 fi
 
 #end
+#if !late-writes
 while look_until_sure; report; [[ $finding == waiting* ]]; do :; done
+#end
+#if late-writes
+awaits_writes=yes
+while look_until_sure; report; [[ $finding == waiting* ]]; do
+  [[ $finding == *"accept writes" ]] || continue
+  [ -n "$deadline" ] || deadline=$((SECONDS + 30))
+  [ "$SECONDS" -ge "$deadline" ] || continue
+  say "warning: the object store has refused writes for 30 seconds, so Milvus starts without waiting any longer"
+  awaits_writes=
+done
+awaits_writes=
+#end
 ! is_refused || exit 1
 #if keeps
 
-# Stores can also be replaced while Milvus runs. A glance costs little, and tells whether a look
-# could find anything new. There is a look each minute in any case.
+# Stores can also be replaced while Milvus runs. A glance costs two requests, and tells whether a look
+# could find anything new.
+#if objects
+prepare_glance() {
+  ranges="$state_ranges,{\"request_range\":$(range "$meta"root-coord/ '"count_only":true')}"
+#if etcd-server
+  ranges+=",{\"request_range\":$(range "$mark_keys" '"keys_only":false')}"
+#end
+}
+#end
 glance() {
-  echo $((SECONDS / 60))
 #if objects
   without_objects() { exit; }
   get_mark && echo "$answer"
@@ -54,18 +75,29 @@ glance() {
   log_in
 #end
 #if objects
-  state_of_etcd
-  read_etcd_marks
-  echo "$etcd_marks"
+  ask_etcd kv/txn "{\"success\":[$ranges]}"
+  # The headers have etcd's revision, which grows all the time.
+  printf '%s\n' "$answer" | sed 's/"header":{[^}]*}//g'
+#if embedded
+  cat "$mark_files"/* 2>/dev/null
+  echo "$mark_files"/*
+#end
 #end
 #if !objects
   read_etcd
   echo "$etcd"
 #end
 }
+#if settles
+# The glance shows all that a look compares while the stores share a mark, and etcd has no other one to retire.
+is_settled() { [[ $finding == *"only their marks were compared" && $seen != *'"value"'* ]]; }
+#end
 keep_watching() {
   milvus=$1 is_start=
   seconds=$(echo "$DATA_CHECK_SECONDS" | grep -xE '[1-9][0-9]*' || echo @seconds@)
+#if objects
+  prepare_glance
+#end
   while :; do
 #if compose
     # Until the first collection is on record, look more often.
@@ -75,7 +107,12 @@ keep_watching() {
     sleep "$seconds"
 #end
     before=$seen seen=$(glance)
-    [ "$seen" != "$before" ] || continue
+#if settles
+    if [ "$seen" = "$before" ] && is_settled; then continue; fi
+#end
+    # What a glance cannot show is found by a look each minute.
+    [[ $seen != "$before" || $((SECONDS / 60)) != "$minute" ]] || continue
+    minute=$((SECONDS / 60))
     look_until_sure
     report
     # A graceful stop would write to the stores. Process 1 ignores KILL, but Milvus ends at ABRT.

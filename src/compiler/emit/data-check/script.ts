@@ -7,7 +7,9 @@
  * - Write no dollar sign before a brace or another dollar sign: Flux would replace them in manifests.
  * - A failed request must end the whole look. So ask a store in a subshell only if any failure there is harmless.
  */
+import { isAtLeast, lineName } from "../../catalog/version.ts";
 import { lookSeconds, storeParts } from "../../model/data-check.ts";
+import { headlessName } from "../../model/http-proxy.ts";
 import type { Deployment } from "../../model/schema.ts";
 import findings from "./1-findings.sh?raw";
 import settings from "./2-settings.sh?raw";
@@ -17,6 +19,7 @@ import objects from "./4-objects.sh?raw";
 import queue from "./5-queue.sh?raw";
 import marks from "./6-marks.sh?raw";
 import record from "./7-record.sh?raw";
+import releaseLine from "./7-release-line.sh?raw";
 import verdict from "./8-verdict.sh?raw";
 import start from "./9-start.sh?raw";
 
@@ -29,6 +32,7 @@ export const sources = [
   queue,
   marks,
   record,
+  releaseLine,
   verdict,
   start,
 ];
@@ -45,6 +49,9 @@ export function checkScript(deployment: Deployment, platform: CheckPlatform): st
   const words: Readonly<Record<string, unknown>> = {
     ...platform,
     seconds: lookSeconds(deployment),
+    line: lineName(deployment.milvusVersion),
+    // What the name of the object store's headless Service adds to that of its usual one.
+    headless: platform.kind === "chart" ? "-svc" : headlessName(""),
   };
   const parts = partsOf(deployment, platform);
   const sections = sources.map((source) => withParts(source, parts).trim()).filter(Boolean);
@@ -66,7 +73,10 @@ function partsOf(deployment: Deployment, platform: CheckPlatform): ReadonlySet<s
   }
   // Marks need both stores. Only Compose has a record that the script writes.
   if (parts.has("objects") || parts.has("compose")) parts.add("keeps");
-  if (parts.has("keeps") || parts.has("queue-folder")) parts.add("etcd");
+  if (parts.has("objects") && parts.has("etcd-server")) parts.add("settles");
+  // Later releases keep their version in etcd themselves (milvus-io/milvus#46457), but an embedded one can't be asked.
+  if (parts.has("embedded") || !isAtLeast(deployment.milvusVersion, "2.6.8"))
+    parts.add("writes-line");
   return parts;
 }
 

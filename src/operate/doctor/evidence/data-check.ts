@@ -67,6 +67,10 @@ const explanations: readonly (readonly [RegExp, string])[] = [
     /etcd is of another cluster/,
     "etcd's data belongs to a different cluster than the object store's",
   ],
+  [
+    /but the newer Milvus \S+ has used/,
+    "a newer minor version of Milvus has already used the data",
+  ],
   [/etcd is empty below/, "etcd is empty, although Milvus has already used the object store"],
   [
     /has segments that etcd does not know/,

@@ -28,6 +28,10 @@ const help =
   "`milvusc explain restore`). The log may also explain how to make Milvus start anyway. That's a last " +
   "resort, because Milvus may then delete all your rows.";
 
+const helpForOlderLine =
+  "Set the version from the log in the cluster file, or pull the commit that has it, and run `milvusc apply`. " +
+  "To go back to the older version, see `milvusc explain upgrades`.";
+
 /** The refusals in which the object store has less than etcd expects. */
 const lackingObjects = /\blacks?\b|older than etcd/;
 
@@ -64,6 +68,10 @@ export const refusedStart = defineSystemRule({
       seen: [`${stateOf(member, system)}; the data check logged:`, ...lines, ...powerCut],
       ...(powerCut.length > 0 && {
         help: `${help} If there was a power failure, see \`milvusc explain power-cuts\`.`,
+      }),
+      ...(found?.entry.text.includes("but the newer Milvus") && {
+        why: "The older Milvus version may be unable to read the newer data, and may damage it.",
+        help: helpForOlderLine,
       }),
       commands: [logs(system, member)],
       params: { cause },
