@@ -101,8 +101,10 @@ export class Docker {
           .filter((name) => name !== "dropped")
           .map((name) => ({ Id: "sha256:1", RepoTags: [name], Config: {} })),
       );
-    if (verb === "create")
-      return this.add(valuesOf("--name=")[0][0], Object.fromEntries(valuesOf("--label=")));
+    if (verb === "create") {
+      this.add(valuesOf("--name=")[0][0], Object.fromEntries(valuesOf("--label=")));
+      return this.containers.at(-1).Id;
+    }
     const named = this.containers.filter(
       ({ Id }) => words.includes(Id) || words.includes(Id.slice(0, 12)),
     );
@@ -114,7 +116,7 @@ export class Docker {
     if (words.includes("version")) return "2.40.0";
     if (words.includes("logs")) return "";
 
-    const { services } = this.#load(input ?? this.world.read(cwd, "compose.yaml"), variables);
+    const { services } = this.load(input ?? this.world.read(cwd, "compose.yaml"), variables);
     const started = Object.entries(services).filter(([, { profiles }]) => !profiles);
     if (words.includes("config"))
       return started.map(([name, service]) => `${name} ${hashOf(service)}\n`).join("");
@@ -126,7 +128,7 @@ export class Docker {
     const chosen = started.filter(([name]) => names.length === 0 || names.includes(name));
     for (const [name, service] of fault ? chosen.slice(0, -1) : chosen)
       for (let number = 1; number <= (service.scale ?? service.deploy?.replicas ?? 1); number += 1)
-        this.#up(
+        this.up(
           service.container_name ?? `${this.project}-${name}-${number}`,
           name,
           service,
@@ -156,9 +158,9 @@ export class Docker {
     );
   }
 
-  #load(text, variables) {
+  load(text, variables) {
     const values =
-      parse((this.world.read("deploy", ".env") ?? "").replace(/^(\w+)=/gm, "$1: ")) ?? {};
+      parse((this.world.read(posix.relative("/work", this.folder), ".env") ?? "").replace(/^(\w+)=/gm, "$1: ")) ?? {};
     const fill = (written) =>
       written.replace(/\$\$|\$\{(\w+)[^}]*\}/g, (_, name) =>
         name ? (variables?.[name] ?? values[name] ?? "") : "$",
@@ -166,7 +168,7 @@ export class Docker {
     const file = parse(fill(text), { merge: true });
     for (const [name, { extends: link, ...own }] of Object.entries(file.services)) {
       if (link === undefined) continue;
-      const base = parse(fill(this.world.read("deploy", link.file)), { merge: true }).services[
+      const base = parse(fill(this.world.read(posix.relative("/work", this.folder), link.file)), { merge: true }).services[
         link.service
       ];
       file.services[name] = { ...base, ...own };
@@ -199,7 +201,7 @@ export class Docker {
       : options;
   }
 
-  #up(container, name, service, isForced) {
+  up(container, name, service, isForced) {
     const old = this.named(container);
     if (old && isCurrent(old, service) && !isForced) {
       if (old.State.Status !== "running") this.world.changed.push(container);
@@ -232,6 +234,7 @@ export class Docker {
         ...compose({
           project: this.project,
           service: name,
+          oneoff: "False",
           "config-hash": hashOf(service),
           "project.working_dir": this.folder,
           "project.config_files": `${this.folder}/compose.yaml`,

@@ -49,8 +49,8 @@ export class World {
   /** Gets each call and its number. `lost` and `killed` happen after the call has taken effect. */
   fault: (call: string, index: number) => "refused" | "lost" | "ctrl-c" | "killed" | undefined =
     () => undefined;
-  /** No real script runs here. A test that reaches one sets this. */
-  startScript;
+  /** Is awaited before a call takes effect, so that somebody else can act in between. */
+  beforeCall: ((call: string) => Promise<unknown> | undefined) | undefined;
   /** The owner and mode of files, by absolute path. All others are open to everybody. */
   owners = {};
   /** The test of wording replaces these with another build. */
@@ -127,6 +127,7 @@ export class World {
       canAnswer: answer !== undefined,
       interruption: controller.signal,
       answer: async () => (typeof answer === "function" ? answer() : answer),
+      awaitEnter: async () => answer !== undefined,
       isRunning: (id) => id === processId || id < 100,
       startOf: () => "1",
     };
@@ -162,6 +163,7 @@ export class World {
       const words = all.filter((word) => !/^--(?:kube-)?context=/.test(word));
       const text = [name, ...words].join(" ");
       this.contexts?.push(all.find((word) => !words.includes(word))?.split("=")[1] ?? text);
+      if (this.beforeCall && !isKilled) await this.beforeCall(text);
       const fault = isKilled ? "refused" : this.fault(text, this.calls.push(text) - 1);
       if (fault === "ctrl-c") controller.abort();
       isKilled ||= fault === "killed";
@@ -184,7 +186,7 @@ export class World {
       }
       if (ended.output) onText?.(ended.output, "stdout");
       if (ended.errors) onLine?.(ended.errors);
-      return ended;
+      return onText ? { ...ended, output: "" } : ended;
     };
     return {
       name: this.computer,
@@ -192,7 +194,6 @@ export class World {
       now: () => this.time,
       wait: async (seconds) => this.pass(seconds),
       answers: async () => true,
-      startScript: this.startScript,
       temporaryFolder: () => "/tmp/run",
       realPath: (path) => path,
       statusOf: (path) =>

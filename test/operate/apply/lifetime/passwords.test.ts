@@ -160,23 +160,21 @@ const commands = {
 
     const [time, run] = [life.world.now(), docker.run.bind(docker)];
     docker.volumes.set(`shop-${older}`, {});
-    docker.run = (words, options) =>
-      /:\/from:ro/.test(words.join(" ")) ? `${time} ${time} changed` : run(words, options);
+    // These are the helper containers that read the copy's state, and that end its rollback.
+    docker.run = (words, options) => {
+      if (words.includes("STATE=restored"))
+        [life.milvus.password, life.restored, life.copy] = [life.copy, life.copy, undefined];
+      if (words.at(-1).includes("date -u -r")) return `${time} ${time} changed`;
+      return words.at(-1).includes("cat state") ? "changed" : run(words, options);
+    };
     [life.copy, life.version] = [life.milvus.password, newer];
     await life.apply();
   },
 
   async rollback(life) {
-    const { world, milvus, copy } = life;
+    const { copy } = life;
     if (copy === undefined || !life.isInOrder) return;
 
-    // The script restores the data, and hands the start over to `apply`.
-    world.startScript = () => {
-      for (const { State } of world.docker.containers) State.Status = "exited";
-      [milvus.password, life.restored, life.copy] = [copy, copy, undefined];
-      const lines = ["milvusc:task write", "milvusc:task install"];
-      return { readLine: async () => lines.shift(), writeLine() {}, stop() {}, status: 0 };
-    };
     [life.version, life.killAt] = [older, undefined];
     await life.apply("--rollback");
     expect(life.restored).toBe(copy);

@@ -1,0 +1,42 @@
+/** With foreign containers that share our labels, no procedure on Compose stops, replaces or deletes one. */
+import { expect, test } from "vitest";
+import { beforeMove, beforeUpgrade, plain, program, runSteps, whileCopying } from "./server.ts";
+
+/** Services of another file and of a project with a similar name, and containers of images that Compose has built. */
+const foreign = ["etcd", "minio", "standalone"].flatMap((name) => [
+  ...[`shop-${name}`, `${name}s`, `${name}9-worker`].map((service) => ({ project: "a", service, oneoff: "False" })),
+  { project: "a-shop", service: name, oneoff: "False" },
+]);
+const lookalikes = ["etcd", "minio"].map((service) => ({ project: "a", service, oneoff: "True" }));
+
+test.each([
+  [
+    "a move to more members, given up once",
+    () => beforeMove(plain, program("storage etcd(3), minio(4)")),
+    async (server) => {
+      await server.runWith("sh move.sh", /mc mirror/, "killed");
+      await server.succeed("sh move.sh back", "sh move.sh");
+    },
+  ],
+  [
+    "a move to another project, killed once",
+    () => beforeMove(plain, program("", "", { name: "b" })),
+    async (server) => {
+      await server.runWith("sh move.sh", whileCopying, "killed");
+      await server.succeed("sh move.sh");
+    },
+  ],
+  [
+    "an upgrade and its rollback",
+    beforeUpgrade,
+    (server) => runSteps(server, "copy", "upgrade", "rollback", "delete-copy"),
+  ],
+])("%s", async (_, prepare, run) => {
+  const server = await prepare();
+  for (const [index, labels] of [...foreign, ...lookalikes].entries()) server.docker.addOther(`other-${index}`, labels);
+  const listOthers = () => structuredClone(server.docker.containers.filter(({ Name }) => Name.startsWith("/other-")));
+
+  const before = listOthers();
+  await run(server);
+  expect(listOthers()).toEqual(before);
+});
