@@ -21,7 +21,10 @@ export function withLaunch(call: Call, launch: Launch): Call {
     ...(context !== undefined && { context }),
     ...(launch.change.target === "compose" && { engine: "docker" }),
   };
-  return { ...retyped(call, { options }), host: hideRollbackMarker(call.host) };
+  const whole = retyped(call, { options });
+  const values = (option: string): readonly string[] =>
+    (option === "target" && launch.change.targets) || whole.values(option);
+  return { ...whole, values, host: hideRollbackMarker(call.host) };
 }
 
 /** Returns the build of the script's cluster. With OVERWRITE=1, it may replace generated files that were edited. */

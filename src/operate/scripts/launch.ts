@@ -11,6 +11,8 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 const common = {
   cluster: z.string(),
   target: z.string(),
+  /** Set if the build writes several targets, each into its own subfolder. */
+  targets: z.optional(z.array(z.string())),
   /** That of the generated files: the old ones for an upgrade, and the new ones for a migration. */
   hash: z.string(),
 };

@@ -114,15 +114,18 @@ function render(
 }
 
 function callOf(change: Change, rebuild: Rebuild): Commands {
+  const { target: targets = [] } = rebuild.options;
+  const whole = targets.length > 1 ? { ...change, targets } : change;
   return [
-    `MILVUSC_CHANGE=${shellWord(JSON.stringify(change))} \\`,
-    `  MILVUSC_SCRIPT="$0" MILVUSC_STEP="$*" ${applyCall(rebuild)}`,
+    `MILVUSC_CHANGE=${shellWord(JSON.stringify(whole))} \\`,
+    `  MILVUSC_SCRIPT="$0" MILVUSC_STEP="$*" ${applyCall(rebuild, change.target)}`,
   ];
 }
 
-/** Returns a script's call of milvusc. It gets the arguments of the build that writes the files. */
-export function applyCall({ files, options, out }: Rebuild): string {
-  return buildCommand(files, { ...options, out: [out] }).replace("milvusc build", "milvusc apply");
+/** Returns a script's call of milvusc. It gets the arguments of the build that writes the files, and one target. */
+export function applyCall({ files, options, out }: Rebuild, target: string): string {
+  const build = buildCommand(files, { ...options, target: [target], out: [out] });
+  return build.replace("milvusc build", "milvusc apply");
 }
 
 /** The cluster needs the same passwords and overrides in its new folder. */

@@ -45,7 +45,10 @@ export function contextOf(host: Host, { change }: Launch): string | undefined {
  * Returns the plan with only the script's cluster. A build can write several clusters and targets into one folder. An
  * upgrade also writes its cluster's other targets, because they have the new version too.
  */
-export function selectOutput(plan: BuildPlan, { change }: Launch): BuildPlan {
+export function selectOutput(plan: BuildPlan, { change, step }: Launch): BuildPlan {
+  // The user may already have reverted a rename, or a change of the target.
+  if (step === "back" && plan.folders.flatMap(({ outputs }) => outputs).length === 1) return plan;
+
   const folders = plan.folders.map((folder) => {
     const outputs = folder.outputs.filter(
       ({ resolved, target }) =>

@@ -68,7 +68,7 @@ export function move(comparison: Comparison, rebuild: Rebuild): Step | Procedure
  */
 function writeAndRun({ files, options, out }: Rebuild): Commands {
   const build = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
-  const call = applyCall({ files, options, out });
+  const call = applyCall({ files, options, out }, "compose");
   return untilFailure([`${build} || true`, `grep -qF ${shellWord(call)} move.sh`, "sh move.sh"]);
 }
 

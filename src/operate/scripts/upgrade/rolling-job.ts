@@ -85,7 +85,7 @@ function restoreCommands(context: RollingContext): Commands {
     cluster: [name],
     target: [target],
   };
-  const apply = applyCall({ files: [...rebuild.files, file], options, out: name });
+  const apply = applyCall({ files: [...rebuild.files, file], options, out: name }, target);
   return [
     ...defaultContext("CONTEXT", context.context),
     `[ -e ${pathWord(file)} ] || printf '%s\\n' ${shellWord(lines[0])} \\`,

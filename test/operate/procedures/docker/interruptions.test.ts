@@ -2,9 +2,11 @@
  * A kill, another fault or a second run at each call that changes something. No start may lack a row, and the same
  * command must then end with a running Milvus. A sample tries some of the calls, and `RUNS=1` tries all.
  */
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { drawFrom, isSample, patience } from "../../../generator/runs.ts";
-import { beforeMove, beforeUpgrade, newer, plain, prepareStep, program, runSteps, whileCopying } from "./server.ts";
+import { beforeMove, beforeUpgrade, newer, plain, prepareStep, program, runSteps, whileCopying, removeServers } from "./server.ts";
+
+afterAll(removeServers);
 
 const fresh = await beforeUpgrade();
 const members = await beforeMove(plain, program("storage etcd(3), minio(4)", 'data standalone "/new"'));

@@ -1,10 +1,12 @@
 /** Migrations on Compose, with move.sh and with `apply`. interruptions.test.ts has faults at any call. */
 import { symlinkSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { checksumOf } from "../../../../src/operate/procedures/docker/locations.ts";
 import { messagesOf } from "../../../support/printed.ts";
-import { atStart, beforeMove, damagingCopy, inFolder, plain, program, Server, whileCopying } from "./server.ts";
+import { atStart, beforeMove, damagingCopy, inFolder, plain, program, Server, whileCopying, removeServers } from "./server.ts";
+
+afterAll(removeServers);
 
 const move = "sh move.sh";
 const simple = await beforeMove(plain, inFolder);
@@ -55,7 +57,11 @@ test.each([
   ["etcd runs on other data", ({ docker }) => Object.assign(docker.named("a-etcd-1").Mounts[0], { Name: "third" })],
   ["another project uses the data", ({ docker }) => docker.addOther("z-web-1", ofService("z", "web"), "a_etcd")],
   ["an application in the project uses the data", ({ docker }) => docker.addOther("a-app-1", ofService("a", "app"), "a_etcd")],
-  ["a store has another image", ({ docker }) => Object.assign(docker.named("a-etcd-1").Config, { Image: "quay.io/coreos/etcd:v3.5.1" })],
+  ["a store has another image", ({ docker }) => {
+    const { Config } = docker.named("a-etcd-1");
+    Config.Image = "quay.io/coreos/etcd:v3.5.1";
+    Config.Labels["com.docker.compose.config-hash"] = "of the hotfix";
+  }],
   ["a container mounts the new location", ({ docker }) => docker.addOther("z-web-1", ofService("z", "web"), "/new", "exited")],
   ["an image is missing", ({ docker }) => Object.assign(docker, { missingImages: /minio/ })],
   ["the disk is full", ({ docker }) => Object.assign(docker, { inHelper: "df() { echo 0 0 0; }" })],

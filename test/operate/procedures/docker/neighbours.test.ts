@@ -1,6 +1,8 @@
 /** With foreign containers that share our labels, no procedure on Compose stops, replaces or deletes one. */
-import { expect, test } from "vitest";
-import { beforeMove, beforeUpgrade, plain, program, runSteps, whileCopying } from "./server.ts";
+import { afterAll, expect, test } from "vitest";
+import { beforeMove, beforeUpgrade, plain, program, runSteps, whileCopying, removeServers } from "./server.ts";
+
+afterAll(removeServers);
 
 /** Services of another file and of a project with a similar name, and containers of images that Compose has built. */
 const foreign = ["etcd", "minio", "standalone"].flatMap((name) => [

@@ -3,13 +3,22 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
-import { afterAll, expect } from "vitest";
+import { expect } from "vitest";
 import { milvuscOn } from "../../../support/command-line.ts";
 import { World } from "../../apply/world.ts";
 import { Engine } from "./engine.ts";
 
-const root = mkdtempSync(join(tmpdir(), "milvusc-docker-"));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+const folders = [];
+
+function createFolder() {
+  folders.push(mkdtempSync(join(tmpdir(), "milvusc-docker-")));
+  return folders.at(-1);
+}
+
+/** Each test file calls it in `afterAll`. */
+export function removeServers() {
+  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+}
 
 export const program = (statements = "", block = "", { name = "a", version = "2.5.27" } = {}) =>
   `cluster ${name} standalone < milvus ${version}; storage rocksmq; ${statements}
@@ -25,7 +34,7 @@ export const atStart = /^docker compose .*up -d --wait(?! --no-deps)/;
 
 /** A `cp` that damages the file `rows` in each copy. */
 export function damagingCopy(damage) {
-  const folder = mkdtempSync(join(root, "bin-"));
+  const folder = createFolder();
   const script = `#!/bin/sh\n/bin/cp "$@" || exit\n[ "$2" != -t ] || { cd "$3"; ${damage}; }`;
   return `echo '${script}' >${folder}/cp; chmod +x ${folder}/cp; PATH=${folder}:$PATH`;
 }
@@ -37,7 +46,7 @@ export class Server extends World {
 
   constructor(text, files = {}) {
     super(text, files);
-    this.docker.root = mkdtempSync(join(root, "engine-"));
+    this.docker.root = createFolder();
   }
 
   /** Returns a server that runs the files of `milvusc build`. */
@@ -161,7 +170,7 @@ export class Server extends World {
 
   /** A real shell runs the script. Returns the variables and the options of its calls of milvusc. */
   #runScript(path, words) {
-    const cwd = mkdtempSync(join(root, "checkout-"));
+    const cwd = createFolder();
     mkdirSync(join(cwd, posix.dirname(path)), { recursive: true });
     const standIn = `milvusc() { printf '%s\\0' "$MILVUSC_CHANGE" "$MILVUSC_SCRIPT" "$MILVUSC_STEP" "$@"; echo; }`;
     const { stdout } = spawnSync("sh", ["-c", `${standIn}\n${this.file(path)}`, path, ...words], {

@@ -1,5 +1,5 @@
 /** Upgrades and rollbacks on Compose, with upgrade.sh and with `apply`. interruptions.test.ts has faults at any call. */
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { linesWith, messagesOf } from "../../../support/printed.ts";
 import {
   beforeUpgrade,
@@ -10,8 +10,9 @@ import {
   prepareStep,
   program,
   runSteps,
-  whileCopying,
-} from "./server.ts";
+  whileCopying, removeServers } from "./server.ts";
+
+afterAll(removeServers);
 
 const fresh = await beforeUpgrade();
 const copied = fresh.copy();
