@@ -197,7 +197,7 @@ describe("build --out", () => {
     expect((await milvuscOn(host, out)).errors).toContain(commands);
     expect((await milvuscOn(host, ["diff", ".", "a.mvs"])).output).toContain(commands);
     const { files } = await milvuscOn(host, [...out, "--script", "move.sh"]);
-    expect(files["move.sh"]).toContain("\n  cd b\n");
+    expect(files["move.sh"]).toContain("\nmkdir -p b\n");
   });
 
   test.each([

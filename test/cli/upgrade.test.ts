@@ -163,7 +163,7 @@ test("--script writes the script, and replaces no other file", async () => {
   const { exit, files } = await milvusc(planned, { files: { "a.mvs": one } });
   expect([exit, files["old/upgrade.sh"]]).toEqual([
     0,
-    expect.stringMatching(/^#!.*main "\$@"\n$/s),
+    expect.stringMatching(/^#!.* milvusc apply a\.mvs /s),
   ]);
   const own = { "a.mvs": one, "old/upgrade.sh": "echo mine\n" };
   expect(await milvusc(planned, { files: own })).toMatchObject({ exit: 1, files: own });
@@ -181,7 +181,7 @@ test.each(["compose", "k8s", "helm", "operator"])(
     for (const command of commands) expect(command).toMatch(/^(?:milvusc|sh) [\w. -]+$/);
     const script = (await milvusc(commands[0].split(" ").slice(1), { files })).files["upgrade.sh"];
     for (const step of output.match(/(?<=sh upgrade\.sh ).*/g))
-      expect(script).toContain(` ${step}) run_`);
+      expect(script).toContain(`\n#   ${step} `);
   },
 );
 
@@ -214,27 +214,12 @@ test("external stores must be copied by hand, so there are no other commands for
   const words = ["upgrade", "a.mvs", "--to", "2.6.27", "--target", "compose"];
   const { output } = await milvusc(words, { files: { "a.mvs": program } });
   expect(output).toContain("s3 at s3.infra");
-  const script = await upgradeScript({ "a.mvs": program }, ...words.slice(1));
-  expect(script).toMatch(/external=.*etcd at etcd.infra.*kafka at kafka.infra/);
-  expect(script).not.toContain("  stores=");
 
   const usual = await milvusc([...words, "--format", "json"], { files: { "a.mvs": one } });
   const deletionOfCopy = JSON.parse(usual.output).steps.at(-1);
   expect(output).not.toContain(deletionOfCopy.title);
 });
 
-test("streaming nodes start first only if the cluster has any, and only in the upgrade to 2.6", async () => {
-  const started = async (program: string) => {
-    const script = await upgradeScript({ "a.mvs": program }, "--to", "3.0.6", "--target", "k8s");
-    return [...script.matchAll(/(\S+)\n.*\n.*component=streamingnode$/gm)].map(
-      ([, version]) => version,
-    );
-  };
-  expect(await started(one)).toEqual([]);
-  expect(await started("cluster a distributed < milvus 2.5.27; storage kafka >")).toEqual([
-    newest26,
-  ]);
-});
 
 test("a plan does not ask for a copy of services that store no data of Milvus", async () => {
   const program =
@@ -283,7 +268,7 @@ test("a plan finds the files among those of other clusters and targets", async (
     files,
     .../milvusc upgrade (.*) --script/.exec(output)[1].split(" "),
   );
-  expect(script).toContain("cd deploy/a/k8s\n");
-  expect(script).toContain(`(cd "$home" && milvusc ${build} "$@")`);
+  expect(script).toContain('"targets":["compose","k8s"]');
+  expect(script).toContain(" milvusc apply a.mvs --target k8s --out deploy\n");
   expect((await plan("helm")).errors).toMatch(/^milvusc: deploy .*"a".* helm$/m);
 });

@@ -1,31 +1,26 @@
-/** The scripts run Compose beside the emitted file, and must still reach the project of the file that includes it. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+/** A migration runs Compose next to the generated file, and must still reach the project of the file that includes it. */
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import * as paths from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { commandOrThrow } from "../support/command.ts";
+import { get } from "../../src/compiler/read/node.ts";
+import { loadYaml } from "../../src/compiler/read/yaml.ts";
+import { known } from "../../src/compiler/read/value.ts";
+import { ComposeFiles } from "../../src/operate/procedures/docker/compose-files.ts";
 import { findCompose, findOldestCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
 
 const emitted =
   "name: shop\nservices:\n  milvus: {image: milvus, profiles: [vectors], user: $WHO}\n";
-const including = "include: [milvus/compose.yaml]\n";
-const unfinished = { "milvus/compose.yaml": "The rollback is unfinished\n" };
+
+const [document] = loadYaml({ name: "compose.yaml", text: emitted }).value.documents;
+const service = get(document, "services", "milvus");
 
 const cases = [
-  [{}, "shop", "inner"],
-  [{ "compose.yaml": including }, "clone", "inner"],
-  [
-    { "compose.yaml": including, ".env": "COMPOSE_PROJECT_NAME=mine\nWHO=owner\n" },
-    "mine",
-    "owner",
-  ],
-  [{ "stack.yml": `name: stack\n${including}` }, "stack", "inner"],
-  [{ "compose.yaml": including, ...unfinished }, "clone", "inner"],
-  [
-    { "compose.yaml": `name: $SITE\n${including}`, ".env": "SITE=east\n", ...unfinished },
-    "east",
-    "inner",
-  ],
+  [{}, undefined, "shop", "inner"],
+  [{}, "compose.yaml", "clone", "inner"],
+  [{ ".env": "COMPOSE_PROJECT_NAME=mine\nWHO=owner\n" }, "compose.yaml", "mine", "owner"],
+  [{ ".env": "COMPOSE_FILE=stack.yml\n" }, "stack.yml", "stack", "inner"],
 ];
 
 const [newest, oldest] = [await findCompose(), await findOldestCompose()];
@@ -33,28 +28,30 @@ withOracle("compose", () => newest, findProjects);
 withOracle("compose-oldest", () => oldest, findProjects);
 
 function findProjects(tool) {
-  test.each(cases)(
-    "with %j, the project is %s",
-    { timeout: 120_000 },
-    async (files, project, user) => {
-      const top = mkdtempSync(join(oracleFolder(), "includer-"));
-      onTestFinished(() => rmSync(top, { recursive: true }));
-      const cwd = join(top, "clone/milvus");
-      mkdirSync(cwd, { recursive: true });
-      const own = {
-        "milvus/compose.yaml": emitted,
-        "milvus/compose.old.yaml": emitted,
-        "milvus/.env": "WHO=inner\n",
-      };
-      for (const [path, text] of Object.entries({ ...own, ...files }))
-        writeFileSync(join(cwd, "..", path), text);
+  test.each(cases)("with %j and %s, the project is %s", { timeout: 120_000 }, async (files, includer, project, user) => {
+    const top = mkdtempSync(paths.join(oracleFolder(), "includer-"));
+    onTestFinished(() => rmSync(top, { recursive: true }));
+    const folder = paths.join(top, "milvus");
+    mkdirSync(folder);
+    const own = { "milvus/compose.yaml": emitted, "milvus/.env": "WHO=inner\n" };
+    for (const [path, text] of Object.entries({ ...own, ...files })) writeFileSync(paths.join(top, path), text);
 
-      const script = `. "$0/compiler/emit/scripts/docker/includer.sh"; . "$0/operate/scripts/docker/project.sh"
-      docker() { shift; command ${tool.words.join(" ")} "$@"; }
-      profiles=vectors; compose_with compose.old.yaml config`;
-      const { output } = await commandOrThrow(["sh", "-euc", script, resolve("src")], { cwd });
+    const kindFollowingLinks = (path) => (existsSync(path) ? "file" : "nothing");
+    const session = { host: { cwd: top, paths, list: readdirSync, kindFollowingLinks }, cluster: {} };
+    const attemptLong = async ([, , ...words], { variables, ...options }) => {
+      const [program, ...first] = tool.words;
+      const env = { ...process.env, ...variables };
+      const ran = spawnSync(program, [...first, ...words], { ...options, env, encoding: "utf8" });
+      return { status: ran.status, output: ran.stdout, errors: ran.stderr };
+    };
+    const view = { includer, place: { project: known(project) }, workloads: [{ count: 1, node: service }] };
+
+    // The old file is on the disk, and the new one is a text.
+    for (const text of [undefined, emitted]) {
+      const compose = new ComposeFiles({ session }, { program: "docker", tools: { attemptLong } }, view, folder, text);
+      const output = await compose.run(["config"]);
       expect(output).toContain(`name: ${project}\n`);
       expect(output).toContain(`user: ${user}\n`);
-    },
-  );
+    }
+  });
 }

@@ -1,6 +1,5 @@
 /** ShellCheck reads the scripts of `milvusc upgrade`. */
 import { expect, test } from "vitest";
-import { jobOf } from "../operate/scripts/shell-text.ts";
 import { upgradeScript } from "../operate/scripts/upgrade-scripts.ts";
 import { milvusc } from "../support/command-line.ts";
 import { isThere, run, withOracle } from "./support.ts";
@@ -20,14 +19,9 @@ const plans = [
   [`distributed < milvus 2.6.22; mixcoord x2; ${backup} >`, "--to 2.6.27 --rolling", kubernetes],
 ].flatMap(([program, options, targets]) => targets.map((target) => [target, program, options]));
 
-function findings(script, ...options) {
-  const { stdout, stderr } = run("shellcheck", ["--shell=sh", ...options, "-"], { input: script });
+function findings(script) {
+  const { stdout, stderr } = run("shellcheck", ["--shell=sh", "-"], { input: script });
   return stdout + stderr;
-}
-
-/** The library takes ShellCheck many seconds, so most jobs are read alone. Their variables and functions then look unused. */
-function findingsInJob(script) {
-  return findings(jobOf(script), "--exclude=SC2034,SC2154,SC2329,SC2317");
 }
 
 withOracle(
@@ -40,8 +34,7 @@ withOracle(
       });
       const words = `a.mvs --target ${target} ${options}`.split(" ");
       const script = await upgradeScript(files, ...words, "--out", "my out");
-      const isWhole = program.startsWith("standalone") && ["compose", "helm"].includes(target);
-      expect(isWhole ? findings(script) : findingsInJob(script)).toBe("");
+      expect(findings(script)).toBe("");
     });
   },
 );

@@ -1,11 +1,10 @@
 /** ShellCheck reads the scripts of the data check, which together have every part of its source, and those of `--script`. */
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { expect, test } from "vitest";
 import { sources } from "../../src/compiler/emit/data-check/script.ts";
 import { sampleOf } from "../generator/runs.ts";
 import { kubernetesMoves, scriptedPlainly } from "../operate/scripts/kubernetes-scripts.ts";
 import { importWith, moves, scripted, switches } from "../operate/scripts/scripts.ts";
-import { jobOf } from "../operate/scripts/shell-text.ts";
 import { containerOf } from "../support/data-check.ts";
 import { isThere, run, withOracle } from "./support.ts";
 
@@ -30,16 +29,7 @@ const programs = [
   `distributed < ${bucket} } >`,
 ];
 
-const shellFiles = [
-  "src/operate/scripts/kubernetes",
-  "src/operate/scripts/kubernetes/upgrade",
-  "src/operate/scripts/kubernetes/copy",
-  "src/operate/scripts/kubernetes/move",
-  "src/operate/scripts/docker",
-  "src/operate/scripts/shell",
-].flatMap((folder) =>
-  readdirSync(folder).flatMap((name) => (name.endsWith(".sh") ? `${folder}/${name}` : [])),
-);
+const shellFiles = globSync("src/operate/**/*.sh");
 
 function findings(script, shell = "bash") {
   const { stdout, stderr } = run("shellcheck", [`--shell=${shell}`, "--format=gcc", "-"], {
@@ -71,7 +61,7 @@ withOracle(
       "the script of a move: %s",
       async (_, [before, after]) => {
         const { files } = await scripted(before, after, { out: "my out" });
-        expect(files["move.sh"]).toContain("docker");
+        expect(files["move.sh"]).toContain("milvusc apply");
         expect(findings(files["move.sh"], "sh")).toBe("");
       },
     );
@@ -81,20 +71,10 @@ withOracle(
       async (_, [before, after]) => {
         const script = (await scriptedPlainly(before, after)).files["move.sh"];
         expect(findings(script, "sh")).toBe("");
-        // ShellCheck does not notice a call of a function whose file was left out.
-        const defined = (text) => [...text.matchAll(/^(\w+_\w+)\(\) /gm)].map(([, name]) => name);
-        const lacking = defined(
-          shellFiles.map((file) => readFileSync(file, "utf8")).join("\n"),
-        ).filter((name) => !defined(script).includes(name));
-        // This section calls the library for Compose, and only a move from there runs it.
-        const adoption = /^# ---- Data from another platform.*?(?=^# ---- )/ms;
-        const reached = jobOf(script).includes("adoption") ? script : script.replace(adoption, "");
-        const code = reached.replace(/^ *#.*$/gm, "");
-        expect(lacking.filter((name) => new RegExp(`\\b${name}\\b`).test(code))).toEqual([]);
       },
     );
 
-    // In a script, the tasks of pods are only text.
+    // These run in containers, or are parts of a script.
     test.each(shellFiles)("%s", (file) => {
       const { stdout, stderr } = run("shellcheck", ["--format=gcc", file]);
       expect(stdout + stderr).toBe("");

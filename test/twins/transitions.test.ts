@@ -1,5 +1,4 @@
 /** Edits from one form to its twin, and the advice that leads there. */
-import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { down } from "../operate/apply/refusals/example.ts";
 import { program, World } from "../operate/apply/world.ts";
@@ -103,15 +102,6 @@ test("apply says that a volume keeps its labels", async () => {
   expect((await world.apply()).said).not.toContain("redeclared-volume");
 });
 
-test.each([
-  ["up -d", ""],
-  ["-f - run minio", "y\n"],
-])("a script passes only a file to the input of `compose %s`", (words, passed) => {
-  const script = `. src/operate/scripts/docker/project.sh
-    find_includer() { false; }; docker() { cat; }; echo y | current ${words}`;
-  expect(execFileSync("sh", ["-c", script], { encoding: "utf8" })).toBe(passed);
-});
-
 const included = (block, override) => ({
   "cluster.mvs": `cluster shop standalone < milvus 2.6.27; target compose { out "milvus"; project shop; ${block} } >`,
   "compose.yaml": "name: shop\ninclude: [milvus/compose.yaml]",
@@ -136,6 +126,6 @@ test.each([
     });
 
     if (refused) expect(linesWith(new RegExp(`^\\w.* ${refused},`), errors)).toMatchSnapshot();
-    expect(files["move.sh"]?.match(/^ *plan_copy /gm).length).toBe(refused ? undefined : 3);
+    expect(files["move.sh"]?.match(/^# {3}\w+: from /gm).length).toBe(refused ? undefined : 1);
   },
 );

@@ -1,4 +1,4 @@
-/** What the locks on Docker and on Kubernetes share. They are those of the scripts: see src/operate/scripts. */
+/** What the locks on Docker and on Kubernetes share. Backups and src/operate/procedures take the same ones. */
 
 import { formatTime } from "../../base/host/machine.ts";
 import type { Inspected } from "../cluster/docker/objects.ts";

@@ -1,4 +1,7 @@
-/** What a reviewer relies on: a short job, a library with a checksum, one list of globals, one section that deletes. */
+/**
+ * What a reviewer relies on. Migrations and upgrades are short plans. Other scripts have a short job, a library with a
+ * checksum, one list of globals, and one section that deletes.
+ */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { describe, expect, test } from "vitest";
@@ -58,16 +61,25 @@ for (const [title, programs] of Object.entries(moves))
   await add(title, "move.sh", scripted(...programs));
 for (const [title, programs] of Object.entries({ ...kubernetesMoves, ...largeMoves }))
   await add(title, "move.sh", scriptedPlainly(...programs));
-for (const [title, input] of Object.entries(switches))
-  await add(`the switch of ${title}`, "s.sh", importWith(input, ["--script", "s.sh"]));
 for (const target of ["compose", "k8s", "helm", "operator"])
   await add(
-    `the job of an upgrade on ${target}`,
+    `an upgrade on ${target}`,
     "u.sh",
     milvusc(["upgrade", "--to", "3.0.6", "--script", "u.sh"], {
       files: { "cluster.mvs": large(target) },
     }),
   );
+const plans = [...scripts];
+scripts.clear();
+
+test.each(plans)("%s is a plan of under 100 lines, with one call of milvusc for each cluster", (_, script) => {
+  expect(script.split("\n").length).toBeLessThan(100);
+  expect(script.match(/MILVUSC_STEP.* milvusc apply /g)).toHaveLength(script.match(/^# This script /gm).length);
+  expect(codeOf(script)).not.toMatch(/\b(?:docker|kubectl|rm) /);
+});
+
+for (const [title, input] of Object.entries(switches))
+  await add(`the switch of ${title}`, "s.sh", importWith(input, ["--script", "s.sh"]));
 for (const [title, [file, program]] of Object.entries(backups))
   await add(title, file, milvusc(["build"], { files: { "cluster.mvs": program } }));
 
@@ -81,9 +93,8 @@ const globalsIn = (text) =>
 
 describe.each([...scripts])("%s", (_, script) => {
   test("the job has at most 150 lines", () => {
-    const clusters = script.match(/^move_cluster_/gm)?.length ?? 1;
     const [job] = script.split("\n# ==== The job ends here.");
-    expect(job.split("\n").length).toBeLessThanOrEqual(150 * clusters);
+    expect(job.split("\n").length).toBeLessThanOrEqual(150);
   });
 
   test("only the common libraries and the call of main follow it", () => {
@@ -119,24 +130,6 @@ describe.each([...scripts])("%s", (_, script) => {
     const bodies = new Map(functions.map(({ name, body }) => [name, body]));
     expect(functions.filter(({ name, body }) => bodies.get(name) !== body)).toEqual([]);
   });
-});
-
-test("a job has the library of each platform that it changes", () => {
-  const titles = [
-    "more members",
-    "another class with Helm",
-    "from Compose",
-    "a backup",
-    "a restore",
-  ];
-  const names = titles.map((title) => librariesIn(scripts.get(title)).map(({ name }) => name));
-  expect(names).toEqual([
-    ["compose"],
-    ["kubernetes"],
-    ["compose", "kubernetes"],
-    ["backup"],
-    ["restore"],
-  ]);
 });
 
 /** What `rm` may remove anywhere: the script's notes and trial files. */

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { lastLineOf, linesWith } from "../../support/printed.ts";
-import { build, program } from "./machine.ts";
+import { build, program, run } from "./machine.ts";
 import { buildWords, importWith, moves, scripted, switches } from "./scripts.ts";
 
 const [before, after] = [program(""), program('target compose { data etcd "./new" }')];
@@ -22,10 +22,10 @@ test("a refused build writes only the script", async () => {
 
 test("one script moves all clusters of a build", async () => {
   const { files } = await scripted(...moves["two clusters"]);
-  expect(files["move.sh"]).toMatch(/^ {2}run_job .* move_cluster_a move_cluster_x$/m);
+  expect(files["move.sh"].match(/(?<="cluster":")\w+/g)).toEqual(["a", "x"]);
 });
 
-test("a plain build has one script for all its folders, which builds what it was written for", async () => {
+test("a plain build has one script for all its folders", async () => {
   const text = (more) =>
     ["a", "b"]
       .map((name, at) =>
@@ -35,12 +35,20 @@ test("a plain build has one script for all its folders, which builds what it was
   const first = await milvusc(["build"], { files: { "cluster.mvs": text("storage etcd") } });
   const files = { ...first.files, "cluster.mvs": text("storage etcd(3)") };
   const script = (await milvusc(["build", "--script", "move.sh"], { files })).files["move.sh"];
-  const builds = [...script.matchAll(/milvusc (build .*) --stage .*\n.*\n *new_hash=(.*)/g)];
-  expect(builds).toHaveLength(2);
-  for (const [, words, stamp] of builds) {
-    const staged = await milvusc([...words.split(" "), "--stage", "new"], { files });
-    expect(staged.files["new/compose.yaml"]).toContain(stamp);
-  }
+  expect(script.match(/milvusc apply .*/g)).toEqual(
+    ["a", "b"].map((name) => `milvusc apply cluster.mvs --cluster ${name} --target compose --out ${name}`),
+  );
+});
+
+test("names stay text, the script runs from any folder, and it takes the user's files to a new folder", async () => {
+  const [out, file] = ['my "out" $z', "it's/$x/move.sh"];
+  const { files } = await scripted(...moves["files in another folder"], { out, file });
+  const standIn = `#!/bin/sh\nprintf '%s\\n' "$MILVUSC_STEP" "$@"; cat my*/b/.env\n`;
+  const old = { [file]: files[file], [`${out}/a/.env`]: "A=1\n", "bin/milvusc": standIn };
+  const { output } = run({ old, now: {} }, [
+    `chmod +x bin/milvusc; PATH=$PWD/bin:$PATH; cd "it's"; sh '$x'/move.sh check`,
+  ]);
+  expect(output).toBe(`check\napply\na.mvs\n--target\ncompose\n--out\n${out}\nA=1\n`);
 });
 
 test("a line break in a name does not end a comment", async () => {

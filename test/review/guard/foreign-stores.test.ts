@@ -90,19 +90,6 @@ describe("the first rebuild of a cluster that connected to plain names", () => {
   });
 });
 
-test("a move of the objects does not ask the shared network for the old store", async () => {
-  const joined = 'join "shop_default" { members standalone, minio }';
-  const host = createMemoryHost({ files: { "cluster.mvs": program(joined) } });
-  await milvuscOn(host, ["build"]);
-
-  host.writeFile(
-    "cluster.mvs",
-    program(joined, "storage woodpecker, minio(4) { sync on; heal on };"),
-  );
-  const { files } = await milvuscOn(host, ["build", "--script", "move.sh"]);
-  expect(files["move.sh"]).toMatch(/^ +start_old_store minio 9000 .* shared$/m);
-});
-
 test("a cluster that joins the network only now has nothing in the other store", async () => {
   const rebuild = await earlierCluster({ "compose.yaml": withMinio }, program("restart always"));
   const { exit, errors } = await rebuild(program());

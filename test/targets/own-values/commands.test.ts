@@ -64,14 +64,6 @@ test("diff ranks the step to our defaults", async () => {
   expect(await milvusc("diff", "--against", "HEAD")).toContain("result: outage");
 });
 
-test("an upgrade passes the passwords each time", async () => {
-  const { milvusc, read } = await builtRepository();
-  await milvusc("upgrade", "cluster.mvs", "--to", "2.6.27", "--script", "upgrade.sh");
-  const [plan] = read("upgrade.sh").split(/^# ==== /m);
-  expect(plan).toContain("values.yaml -f passwords.yaml");
-  expect(plan).not.toMatch(/-f \S*values.yaml(?! -f passwords.yaml)/);
-});
-
 test.each([
   ["authorization on;", "", /COMMON_SECURITY_AUTHORIZATIONENABLED .*proxy/],
   ["warn", "error", "milvusc/config"],

@@ -52,7 +52,7 @@ export async function refuseHotfixes(
     "the running cluster differs from the generated files, and this would undo the differences",
     [
       ...lines,
-      "If they are hotfixes, add them to the cluster file, build, and generate the script again.",
+      `If they are hotfixes, add them to the cluster file${request.launch ? ", build, and generate the script again" : ""}.`,
       "If the files are newer than the cluster, apply them first. To discard the differences, set OVERWRITE=1.",
     ],
   );

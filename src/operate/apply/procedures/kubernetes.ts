@@ -1,4 +1,4 @@
-/** Reads the lock, the records and the spare PVCs of the scripts in src/operate/scripts/kubernetes. */
+/** Reads the lock, the records and the spare PVCs of the jobs in src/operate/procedures/kubernetes. */
 
 import * as z from "zod/mini";
 import { listed } from "../../../base/text/lists.ts";
@@ -61,7 +61,7 @@ export function readOnKubernetes(view: View, namespace: Namespace): ProcedureRea
   };
 }
 
-/** Returns the copies among the ConfigMaps and PVCs that the scripts have labelled. */
+/** Returns the copies among the ConfigMaps and PVCs that the jobs have labelled. */
 export function findCopies(objects: readonly KubeObject[], instance: string): readonly Copy[] {
   const ofUpgrades = objects.flatMap(({ kind, metadata, data }): readonly Copy[] => {
     const [, owner, suffix] = /^milvusc-upgrade-(.+)-(\d+-\d+-\d+)$/.exec(metadata.name) ?? [];

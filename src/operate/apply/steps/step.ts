@@ -68,7 +68,7 @@ type EngineStep =
   /** `compose up`. It waits for the containers itself. */
   | { readonly action: "start-services"; readonly command: Command; readonly cwd: string };
 
-/** A part of an upgrade or a move. The plan shows it, and the script of that procedure runs it. */
+/** A part of an upgrade or a move. The plan shows it, and the job of that procedure runs it. */
 interface ScriptStep {
   readonly action: "script";
   readonly description: string;

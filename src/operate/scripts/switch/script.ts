@@ -10,14 +10,15 @@ import {
   type ScriptPlace,
   stampedScript,
 } from "../../../review/changes/procedures/script.ts";
+import globals from "./globals.sh?raw";
 import functions from "./switch.sh?raw";
 
 export function renderScript(script: Script, place: ScriptPlace): string {
   const library: Library = {
     name: "compose",
     scope: "each switch on Compose",
-    globals: [linesOf(lockGlobals)],
-    deletions: [linesOf(unlock)],
+    globals: [linesOf(lockGlobals), linesOf(globals)],
+    deletions: [["# ---- The functions that DELETE"], linesOf(unlock)],
     functions: [functions, lock].map(linesOf),
   };
   return stampedScript(scriptText(renderJob(script, place), script.isLocked ? [library] : []));

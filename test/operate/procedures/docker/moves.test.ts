@@ -272,6 +272,21 @@ test("no login of an object store is in the script or on a command line", async 
   expect([server.file("move.sh"), ...server.calls].join()).not.toMatch(/test-password-1|value of/);
 });
 
+test("a move of the objects does not ask a shared network for the old store by its name", async () => {
+  const joined = 'join "shop_default" { members standalone, minio }';
+  const server = await beforeMove(program("", joined), program("storage minio(4)", joined));
+  const { docker } = server;
+  const [run, id] = [docker.run.bind(docker), docker.named("a-minio-1").Id.slice(0, 12)];
+  const addresses = [];
+  docker.run = (words, options) => {
+    if (words[0] === "network") return words[1] === "ls" ? "1" : '[{"Id":"1","Name":"shop_default"}]';
+    addresses.push(options.variables?.OLD_URL);
+    return run(words, options);
+  };
+  await server.run(move);
+  expect(addresses.filter(Boolean), server.log).toEqual([`http://${id}:9000`]);
+});
+
 test("going back is a move that keeps the newer rows, and deletes the old copy only on request", async () => {
   const server = await beforeMove(plain, program("storage etcd(3)"));
   await server.succeed(move);

@@ -275,6 +275,15 @@ test("a rollback restores a folder that is inside another", async () => {
   expect(["/data", "/data/etcd"].map((folder) => server.docker.read(folder))).toEqual(["55", "55"]);
 });
 
+test("streaming nodes start first in the upgrade to 2.6", async () => {
+  const server = await beforeUpgrade(
+    'cluster a distributed < milvus 2.5.27; storage kafka; mixcoord; target compose { out "deploy" } >',
+  );
+  await runSteps(server, "copy", "upgrade");
+  const starts = server.calls.filter((call) => call.startsWith("docker compose up -d"));
+  expect(starts).toEqual(["docker compose up -d streamingnode", "docker compose up -d --wait"]);
+});
+
 test("a copy is deleted only while a query node runs", async () => {
   const server = await beforeUpgrade(plain);
   server.edit('cluster a distributed < milvus 2.6.27; storage woodpecker; target compose { out "deploy" } >');

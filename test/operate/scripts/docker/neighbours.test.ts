@@ -1,14 +1,10 @@
-/** With foreign containers that share our labels, no script on Compose stops, replaces or deletes one. */
+/** With foreign containers that share our labels, no backup or restore on Compose stops, replaces or deletes one. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { machine as backupMachine, write } from "../backup/backup-machine.ts";
-import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
 import { patience, runsOf } from "../neighbours.ts";
-import { moves } from "../scripts.ts";
-import { moveOf, upgradeOf, whileCopying } from "./jobs.ts";
-import { faults, machine, withFault } from "./machine.ts";
 
 const ownService = fc.constantFrom("etcd", "minio", "standalone");
 const nearService = fc
@@ -22,49 +18,6 @@ const foreignContainers = fc.record({
   inOtherFile: some(nearService.map((name) => `${name}-worker`)),
   inOtherProject: some(ownService),
   lookalikes: some(ownService),
-});
-
-/** The script of a move to Kubernetes, which calls only its functions for the Compose side. */
-async function composeSideOfAdoption() {
-  const { old, files } = await scriptedPlainly(on("compose"), on("k8s"));
-  const [functions] = files["move.sh"].split('main "$@"');
-  const calls = ["lock 'sh move.sh'", "stop", "start", "stop", "check_stopped", "retire", "unlock"];
-  const main = ["work=$TMPDIR", "variables_of_a", ...calls.map((call) => `source_${call}`)];
-  return { old: { ...old, "move.sh": functions + main.join("\n") }, now: {} };
-}
-
-const killedMove = withFault("sh move.sh", { ON: whileCopying, FAULT: faults.kill });
-const plan = await upgradeOf();
-
-const jobs = {
-  "a move to more members, given up once": [
-    await moveOf(...moves["more members"]),
-    [`${killedMove}; sh move.sh back`, "sh move.sh"],
-  ],
-  "a move to another project": [await moveOf(...moves["another name"]), ["sh move.sh"]],
-  "a move to Kubernetes": [await composeSideOfAdoption(), ["sh move.sh"]],
-  "an upgrade and its rollback": [plan, [plan.copy, plan.upgrade, plan.back, plan.clean]],
-};
-
-test.each(Object.entries(jobs))("%s", patience, async (scenario, [files, commands]) => {
-  const leavesThemAlone = fc.property(foreignContainers, (foreign) => {
-    const host = machine(files);
-    const ids = [
-      ...[...foreign.inOverride, ...foreign.inOtherFile].map((name) => `a.${name}`),
-      ...foreign.inOtherProject.map((name) => `a-shop.${name}`),
-      ...foreign.lookalikes.map((name) => `a.${name}+built`),
-    ];
-    const container = "none running shop first";
-    host.succeed(`echo ${foreign.inOverride.join(" ")} >compose.override.yaml
-      for id in ${ids.join(" ")}; do echo ${container} >"$SERVICES/$id"; done`);
-
-    for (const command of commands) {
-      host.succeed(command);
-      const changed = ids.filter((id) => host.read(`services/${id}`) !== `${container}\n`);
-      expect(changed, host.log()).toEqual([]);
-    }
-  });
-  await fc.assert(leavesThemAlone, runsOf(scenario));
 });
 
 test("a backup and a restore", patience, async () => {
