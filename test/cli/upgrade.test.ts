@@ -220,7 +220,6 @@ test("external stores must be copied by hand, so there are no other commands for
   expect(output).not.toContain(deletionOfCopy.title);
 });
 
-
 test("a plan does not ask for a copy of services that store no data of Milvus", async () => {
   const program =
     'cluster a standalone < milvus 2.5.27; monitor { alert "https://chat.example.com/x" } >';

@@ -37,7 +37,7 @@ function checkSwitch(tool) {
       shift; exec ${tool.words.map(shellWord).join(" ")} "$@"`;
     const host = machine(
       { old: { "docker-compose.yml": standalone() }, now: {}, scripts: { docker } },
-      `cp "$SCRIPTS/docker" "$BIN"; ln -sf ${shellWord(builtProgram)} "$BIN/milvusc"`,
+      `cp "$SCRIPTS/docker" "$BIN"; chmod +x "$BIN/docker"; ln -sf ${shellWord(builtProgram)} "$BIN/milvusc"`,
     );
     host.succeed("milvusc import docker-compose.yml --out cluster.mvs --script switch.sh");
 

@@ -160,7 +160,12 @@ export class Docker {
 
   load(text, variables) {
     const values =
-      parse((this.world.read(posix.relative("/work", this.folder), ".env") ?? "").replace(/^(\w+)=/gm, "$1: ")) ?? {};
+      parse(
+        (this.world.read(posix.relative("/work", this.folder), ".env") ?? "").replace(
+          /^(\w+)=/gm,
+          "$1: ",
+        ),
+      ) ?? {};
     const fill = (written) =>
       written.replace(/\$\$|\$\{(\w+)[^}]*\}/g, (_, name) =>
         name ? (variables?.[name] ?? values[name] ?? "") : "$",
@@ -168,9 +173,9 @@ export class Docker {
     const file = parse(fill(text), { merge: true });
     for (const [name, { extends: link, ...own }] of Object.entries(file.services)) {
       if (link === undefined) continue;
-      const base = parse(fill(this.world.read(posix.relative("/work", this.folder), link.file)), { merge: true }).services[
-        link.service
-      ];
+      const base = parse(fill(this.world.read(posix.relative("/work", this.folder), link.file)), {
+        merge: true,
+      }).services[link.service];
       file.services[name] = { ...base, ...own };
       if (base.environment)
         file.services[name].environment = { ...base.environment, ...own.environment };

@@ -72,11 +72,16 @@ for (const target of ["compose", "k8s", "helm", "operator"])
 const plans = [...scripts];
 scripts.clear();
 
-test.each(plans)("%s is a plan of under 100 lines, with one call of milvusc for each cluster", (_, script) => {
-  expect(script.split("\n").length).toBeLessThan(100);
-  expect(script.match(/MILVUSC_STEP.* milvusc apply /g)).toHaveLength(script.match(/^# This script /gm).length);
-  expect(codeOf(script)).not.toMatch(/\b(?:docker|kubectl|rm) /);
-});
+test.each(plans)(
+  "%s is a plan of under 100 lines, with one call of milvusc for each cluster",
+  (_, script) => {
+    expect(script.split("\n").length).toBeLessThan(100);
+    expect(script.match(/MILVUSC_STEP.* milvusc apply /g)).toHaveLength(
+      script.match(/^# This script /gm).length,
+    );
+    expect(codeOf(script)).not.toMatch(/\b(?:docker|kubectl|rm) /);
+  },
+);
 
 for (const [title, input] of Object.entries(switches))
   await add(`the switch of ${title}`, "s.sh", importWith(input, ["--script", "s.sh"]));

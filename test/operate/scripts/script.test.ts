@@ -36,7 +36,9 @@ test("a plain build has one script for all its folders", async () => {
   const files = { ...first.files, "cluster.mvs": text("storage etcd(3)") };
   const script = (await milvusc(["build", "--script", "move.sh"], { files })).files["move.sh"];
   expect(script.match(/milvusc apply .*/g)).toEqual(
-    ["a", "b"].map((name) => `milvusc apply cluster.mvs --cluster ${name} --target compose --out ${name}`),
+    ["a", "b"].map(
+      (name) => `milvusc apply cluster.mvs --cluster ${name} --target compose --out ${name}`,
+    ),
   );
 });
 

@@ -19,7 +19,7 @@ import {
   toRun,
 } from "./cluster.ts";
 import { refuseOtherDisks } from "./copies.ts";
-import { explainSpentCopy, refuseSecondCopy, settledCodes } from "./decisions.ts";
+import { explainSpentCopy, settledCodes } from "./decisions.ts";
 import { withInstalledRoles } from "./installed-roles.ts";
 import { outdatedScript } from "./launch.ts";
 import { decideMove, decideMoveBack } from "./move.ts";
@@ -68,8 +68,6 @@ async function decideUpgradeStep(
     return toStep({ name: "deletion", task: toTask(step, withOldRoles, emitted.later) });
 
   if (["check", "copy", "backup"].includes(step)) {
-    const secondCopy = isRolling ? undefined : refuseSecondCopy(state, copies, from);
-    if (secondCopy) return toRefuse(secondCopy);
     return toStep({
       name: "upgrade",
       task: toTask(step, emitted.running, await planLaterVersions(cluster, change)),

@@ -95,14 +95,14 @@ export class ProjectJobLock {
   }
 
   /** Marks the job as unfinished at this step. Call it before the step changes anything. */
-  async record(step: string): Promise<void> {
+  async record(step: string, finish?: string): Promise<void> {
     // The answer to the request may get lost, although Docker has created the marker.
     this.isUnfinished = true;
     this.#number += 1;
     const number = String(this.#number);
     const marker = await this.#create(
       `job-${number}`,
-      { unfinished: this.#project, number, step, note: this.note },
+      { unfinished: this.#project, number, step, note: this.note, ...(finish && { finish }) },
       `--volumes-from=${this.#id}`,
       ...[...this.keptVolumes].map((volume) => `--volume=${volume}:/kept/${volume}:ro`),
     );

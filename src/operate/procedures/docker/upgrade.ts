@@ -2,11 +2,13 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { readImageVersion } from "../../apply/procedures/state.ts";
 import { composeWords, type Project } from "../../cluster/docker/project.ts";
 import { Failure } from "../../cluster/tools.ts";
 import { mountsOf } from "../../platforms/compose/docker.ts";
+import { nameUpgradeStep } from "../../scripts/launch.ts";
 import { findFirstRoles } from "../../scripts/upgrade/job.ts";
 import { externalStores } from "../../scripts/upgrade/notes.ts";
 import type { Job, JobRun, Stage, UpgradeTask } from "../job.ts";
@@ -87,7 +89,7 @@ export class ComposeUpgrade implements Job {
         await this.#askForExternal("Copy the Milvus data in");
         await site.requireStopped();
       });
-      await site.lock.record("the copy is complete");
+      await site.lock.record("the copy is complete", this.#nextCommand());
       this.#run.print("The rollback copy is complete.");
     };
     return [
@@ -95,6 +97,14 @@ export class ComposeUpgrade implements Job {
       { name: "stop Milvus", isDone, run: stop },
       { name: "copy and compare the data", isDone, run: save },
     ];
+  }
+
+  #nextCommand(): string {
+    const { script, command } = this.#run;
+    const { later } = this.#task;
+    return script && later[0]
+      ? `${script} ${nameUpgradeStep(later[0].milvus.text, later.length)}`
+      : command;
   }
 
   /** `apply` runs all stages again after an interruption, so it keeps the copy of the earlier run. */
@@ -271,11 +281,24 @@ export class ComposeUpgrade implements Job {
 
   /** Somebody may have started the new version by hand. Its data must not replace the copy of the old one. */
   async #requireOldVersion(): Promise<void> {
+    const { from } = this.#task;
+    const remedy = [
+      "If the new version has already run on the data, roll back or keep that version.",
+    ];
     const image = await this.#findOtherImage();
     if (image !== undefined)
       throw new Failure(
-        `Milvus in project "${this.#site.project}" has image ${image}, but this upgrade starts from Milvus ${this.#task.from}`,
-        ["If the new version has already run on the data, roll back or keep that version."],
+        `Milvus in project "${this.#site.project}" has image ${image}, but this upgrade starts from Milvus ${from}`,
+        remedy,
+      );
+
+    // Without containers, only the generated file tells what may have run.
+    if (this.#copy.state !== "copied" || (await this.#site.milvusContainers()).length > 0) return;
+    const written = readStamp(this.#project.built.read("compose.yaml")?.text ?? "")?.milvusVersion;
+    if (written !== undefined && written !== from)
+      throw new Failure(
+        `compose.yaml was built for Milvus ${written}, but this upgrade starts from Milvus ${from}`,
+        remedy,
       );
   }
 

@@ -47,7 +47,10 @@ export class Engine extends Docker {
 
   /** Adds a container that isn't ours. */
   addOther(name, labels, location = undefined, Status = "running") {
-    const Labels = Object.entries(labels).map(([key, value]) => [`com.docker.compose.${key}`, value]);
+    const Labels = Object.entries(labels).map(([key, value]) => [
+      `com.docker.compose.${key}`,
+      value,
+    ]);
     const Mounts = location ? [{ ...mountOf(`${location}:/data`), RW: true }] : [];
     this.add(name, Object.fromEntries(Labels), { Mounts, State: { Status } });
   }
@@ -62,19 +65,29 @@ export class Engine extends Docker {
     if (verb === "exec" && words.at(-1).startsWith("printf %s")) return `value of ${words.at(-1)}`;
     if (verb === "pull") throw "manifest unknown";
     if (verb === "image")
-      return super.run(words.filter((word) => !this.missingImages?.test(word)), options);
+      return super.run(
+        words.filter((word) => !this.missingImages?.test(word)),
+        options,
+      );
     if (verb === "volume" && second === "rm") this.#removeData(words.slice(2));
     if (verb === "volume" && second === "ls" && words[3]) {
       const project = words[3].split("=").at(-1);
       return [...this.volumes.keys()].filter((name) => name.startsWith(`${project}_`)).join("\n");
     }
-    if (verb === "rm" && !words.includes("--force") && !this.containers.some(({ Id }) => Id.startsWith(words.at(-1))))
+    if (
+      verb === "rm" &&
+      !words.includes("--force") &&
+      !this.containers.some(({ Id }) => Id.startsWith(words.at(-1)))
+    )
       throw "No such container";
 
     const output = super.run(words, options);
     if (verb === "create") {
       const kept = words.flatMap((word) => /^--volume=(.*)/.exec(word)?.[1] ?? []);
-      Object.assign(this.containers.at(-1), { State: { Status: "created" }, Mounts: kept.map(mountOf) });
+      Object.assign(this.containers.at(-1), {
+        State: { Status: "created" },
+        Mounts: kept.map(mountOf),
+      });
     }
     return output;
   }
@@ -98,7 +111,10 @@ export class Engine extends Docker {
       const mirrors = words.at(-1).includes("mc mirror");
       const helpers = this.containers.filter(({ Config }) => Config.Labels["milvusc.helper"]);
       const [old] = this.containers.filter(
-        (container) => container.State.Status === "running" && isStore(labelOf(container, "service")) && !helpers.includes(container),
+        (container) =>
+          container.State.Status === "running" &&
+          isStore(labelOf(container, "service")) &&
+          !helpers.includes(container),
       );
       for (const { Mounts } of mirrors ? helpers : [])
         this.write(locationOf(Mounts[0]), "rows", this.read(locationOf(old.Mounts[0])));
@@ -106,14 +122,19 @@ export class Engine extends Docker {
     }
 
     // The last function of file-tasks.sh is `digest`.
-    let script = words.at(-1).replace(/^digest\(\) \{$/m, () => `${quickTools}; ${this.inHelper}\ndigest() {`);
+    let script = words
+      .at(-1)
+      .replace(/^digest\(\) \{$/m, () => `${quickTools}; ${this.inHelper}\ndigest() {`);
     for (const [location, path] of valuesOf("-v").map((mount) => mount.split(":"))) {
       this.#provide(location);
       script = script.replaceAll(new RegExp(`${path}\\b`, "g"), this.pathOf(location));
     }
     const variables = Object.fromEntries(valuesOf("-e").map((pair) => pair.split(/=(.*)/s)));
     const env = { PATH: process.env.PATH, ...variables };
-    const { status, stdout, stderr } = spawnSync("bash", ["--norc", "-c", script], { env, encoding: "utf8" });
+    const { status, stdout, stderr } = spawnSync("bash", ["--norc", "-c", script], {
+      env,
+      encoding: "utf8",
+    });
     if (status !== 0) throw (stdout + stderr).replaceAll(`${this.root}/`, "");
     return stdout;
   }
@@ -122,9 +143,15 @@ export class Engine extends Docker {
     const start = all.findIndex((word) => /^(?:config|up|run|exec|down|stop|logs)$/.test(word));
     const [verb, ...words] = all.slice(start);
     const directory = all[all.indexOf("--project-directory") + 1];
-    const cwd = all.includes("--project-directory") ? posix.resolve("/work", options.cwd ?? ".", directory) : options.cwd;
+    const cwd = all.includes("--project-directory")
+      ? posix.resolve("/work", options.cwd ?? ".", directory)
+      : options.cwd;
     this.folder = posix.resolve("/work", cwd ?? ".");
-    const [text] = (options.input ?? this.world.read(posix.relative("/work", this.folder), "compose.yaml") ?? "").split("\n---\n");
+    const [text] = (
+      options.input ??
+      this.world.read(posix.relative("/work", this.folder), "compose.yaml") ??
+      ""
+    ).split("\n---\n");
     if (text === "" || text.includes("rollback is unfinished")) throw "no valid configuration file";
     this.project = parse(text, { merge: true }).name;
 
@@ -137,15 +164,23 @@ export class Engine extends Docker {
       return this.write(services[names[0]].volumes[0].split(":")[0], "copy.db", "");
     }
     if (verb === "down" || verb === "stop") {
-      for (const container of this.containers.filter((own) => labelOf(own, "project") === this.project))
+      for (const container of this.containers.filter(
+        (own) => labelOf(own, "project") === this.project,
+      ))
         if (verb === "down") this.remove(container);
         else container.State.Status = "exited";
       return "";
     }
+    if (all.includes("--dry-run"))
+      return super.run(["compose", ...all], { ...options, input: text });
     if (words.includes("--no-start")) return "";
 
     const wasRunning = this.containers.filter(({ State }) => State.Status === "running");
-    const output = super.run(["compose", verb, ...words], { ...options, input: text, fault: undefined });
+    const output = super.run(["compose", verb, ...words], {
+      ...options,
+      input: text,
+      fault: undefined,
+    });
     const started = this.containers.find(
       (container) =>
         labelOf(container, "service") === "standalone" &&
@@ -181,7 +216,9 @@ export class Engine extends Docker {
     const { environment } = services["data-check"];
     this.#checkRecord(environment);
     this.record = environment.DATA_CHECK_STORES;
-    milvus.State.StartedAt = new Date((this.world.time + ++this.starts / 1000) * 1000).toISOString();
+    milvus.State.StartedAt = new Date(
+      (this.world.time + ++this.starts / 1000) * 1000,
+    ).toISOString();
 
     const row = /:v\d\.(\d)/.exec(milvus.Config.Image)[1];
     // A rollback gives up the rows of the newer version, and only those.
@@ -190,7 +227,8 @@ export class Engine extends Docker {
     for (const [name, { volumes }] of Object.entries(services).filter(([name]) => isStore(name))) {
       const [location] = volumes[0].split(":");
       const found = this.read(location) ?? "";
-      if (found !== expected) this.losses.push(`${name} has "${found}" in ${location}, not "${expected}"`);
+      if (found !== expected)
+        this.losses.push(`${name} has "${found}" in ${location}, not "${expected}"`);
       this.write(location, "rows", this.rows);
     }
   }
@@ -198,6 +236,8 @@ export class Engine extends Docker {
 
 function mountOf(text) {
   const [source, Destination, mode] = text.split(":");
-  const place = source.startsWith("/") ? { Type: "bind", Source: source } : { Type: "volume", Name: source };
+  const place = source.startsWith("/")
+    ? { Type: "bind", Source: source }
+    : { Type: "volume", Name: source };
   return { ...place, Destination, RW: mode !== "ro" };
 }

@@ -4,12 +4,26 @@
  */
 import { afterAll, describe, expect, test } from "vitest";
 import { drawFrom, isSample, patience } from "../../../generator/runs.ts";
-import { beforeMove, beforeUpgrade, newer, plain, prepareStep, program, runSteps, whileCopying, removeServers } from "./server.ts";
+import {
+  beforeMove,
+  beforeUpgrade,
+  newer,
+  plain,
+  prepareStep,
+  program,
+  removeServers,
+  runSteps,
+  type Server,
+  whileCopying,
+} from "./server.ts";
 
 afterAll(removeServers);
 
 const fresh = await beforeUpgrade();
-const members = await beforeMove(plain, program("storage etcd(3), minio(4)", 'data standalone "/new"'));
+const members = await beforeMove(
+  plain,
+  program("storage etcd(3), minio(4)", 'data standalone "/new"'),
+);
 
 async function after(start, prepare) {
   const server = start.copy();
@@ -24,14 +38,30 @@ const atStep = (step, ...earlier) =>
 
 /** The server before the procedure, its command, and the rows that the last start must find. */
 const procedures = {
-  "an upgrade": [() => after(fresh, (server) => server.edit(newer)), "milvusc apply --upgrade copy", /^5+6+$/],
+  "an upgrade": [
+    () => after(fresh, (server) => server.edit(newer)),
+    "milvusc apply --upgrade copy",
+    /^5+6+$/,
+  ],
   "a script's upgrade": [() => atStep("upgrade", "copy"), "sh upgrade.sh upgrade", /^56+$/],
   "a cancellation": [() => atStep("cancel", "copy"), "sh upgrade.sh cancel", /^55+$/],
   "a rollback": [() => atStep("rollback", "copy", "upgrade"), "milvusc apply --rollback", /^55+$/],
-  "a script's rollback": [() => atStep("rollback", "copy", "upgrade"), "sh upgrade.sh rollback", /^55+$/],
-  "the deletion of a copy": [() => atStep("delete-copy", "copy", "upgrade"), "milvusc apply --delete-copy", /^56$/],
+  "a script's rollback": [
+    () => atStep("rollback", "copy", "upgrade"),
+    "sh upgrade.sh rollback",
+    /^55+$/,
+  ],
+  "the deletion of a copy": [
+    () => atStep("delete-copy", "copy", "upgrade"),
+    "milvusc apply --delete-copy",
+    /^56$/,
+  ],
   "a migration": [() => members, "sh move.sh", /^55+$/],
-  "a rename": [() => beforeMove(plain, program("", "", { name: "b" })), "milvusc apply --move", /^55+$/],
+  "a rename": [
+    () => beforeMove(plain, program("", "", { name: "b" })),
+    "milvusc apply --move",
+    /^55+$/,
+  ],
   "the way back": [
     () => after(members, (server) => server.runWith("sh move.sh", whileCopying, "killed")),
     "sh move.sh back",
@@ -44,7 +74,7 @@ const changingCall =
   /^docker (?:create|rm|stop|volume (?:create|rm)|run .*:\/to |run .*--entrypoint=sh|compose (?!.*--dry-run).*\b(?:up|exec|down|run --rm) ?)/s;
 
 describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) => {
-  let start;
+  let start: Server | undefined;
   let count = 0;
 
   async function atEachCall(share, interrupt) {
@@ -58,10 +88,17 @@ describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) =>
     for (const number of await drawFrom(numbers, isSample ? share : 1)) {
       const server = start.copy();
       let seen = 0;
-      await interrupt(server, { test: (call) => changingCall.test(call) && seen++ === number }, number);
+      await interrupt(
+        server,
+        { test: (call) => changingCall.test(call) && seen++ === number },
+        number,
+      );
 
       await server.succeed(command);
-      expect([server.isRunning, server.markers.filter((name) => !name.endsWith("-lock"))], server.log).toEqual([true, []]);
+      expect(
+        [server.isRunning, server.markers.filter((name) => !name.endsWith("-lock"))],
+        server.log,
+      ).toEqual([true, []]);
       expect(server.docker.rows, server.log).toMatch(rows);
       server.compose("stop");
       server.up();
@@ -72,15 +109,25 @@ describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) =>
     atEachCall(0.1, async (server, pattern, number) => {
       await server.runWith(command, pattern, "killed");
       // Somebody starts the old containers, unless the data is half restored.
-      if (number % 2 === 1 && /move|--upgrade/.test(command) && !command.endsWith("back")) server.up();
-    }));
+      if (number % 2 === 1 && /move|--upgrade/.test(command) && !command.endsWith("back"))
+        server.up();
+    }),
+  );
 
   test("loses its lock to a second run", patience, () =>
-    atEachCall(0.05, (server, pattern) => server.runWith(command, pattern, () => server.run(command))));
+    atEachCall(0.05, (server, pattern) =>
+      server.runWith(command, pattern, () => server.run(command)),
+    ),
+  );
 
   test("fails, and says whether Milvus runs", patience, () =>
     atEachCall(0.05, async (server, pattern, number) => {
-      const { exit, said } = await server.runWith(command, pattern, ["refused", "lost", "ctrl-c"][number % 3]);
+      const { exit, said } = await server.runWith(
+        command,
+        pattern,
+        ["refused", "lost", "ctrl-c"][number % 3],
+      );
       if (exit !== 0) expect(said).toContain(`Milvus is ${server.isRunning ? "running" : "down"}.`);
-    }));
+    }),
+  );
 });

@@ -4,7 +4,17 @@ import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { checksumOf } from "../../../../src/operate/procedures/docker/locations.ts";
 import { messagesOf } from "../../../support/printed.ts";
-import { atStart, beforeMove, damagingCopy, inFolder, plain, program, Server, whileCopying, removeServers } from "./server.ts";
+import {
+  atStart,
+  beforeMove,
+  damagingCopy,
+  inFolder,
+  plain,
+  program,
+  removeServers,
+  Server,
+  whileCopying,
+} from "./server.ts";
 
 afterAll(removeServers);
 
@@ -35,13 +45,18 @@ test.each([
 
 test("`check` prints the size and the downtime, stops nothing, and leaves nothing", async () => {
   const server = renamed.copy();
-  const state = () => [server.host.files(), [...server.docker.volumes.keys()], server.docker.state()];
+  const state = () => [
+    server.host.files(),
+    [...server.docker.volumes.keys()],
+    server.docker.state(),
+  ];
   const before = state();
   expect(await server.succeed(`${move} check`)).toMatch(/\b1 MiB\b.*\b3 files.*\n.*: \d+:\d\d/);
   expect(state()).toEqual(before);
 });
 
-const edit = (server, path, from, to) => server.host.writeFile(path, server.file(path).replace(from, to));
+const edit = (server, path, from, to) =>
+  server.host.writeFile(path, server.file(path).replace(from, to));
 const ofService = (project, service) => ({ project, service, oneoff: "False" });
 
 test.each([
@@ -52,17 +67,39 @@ test.each([
     ({ docker }) => Object.assign(docker, { inHelper: `rm -f ${docker.root}/a_*/rows` }),
   ],
   ["the cluster file has changed", (server) => edit(server, "cluster.mvs", "/new", "/newer")],
-  ["compose.yaml was edited", (server) => edit(server, "deploy/compose.yaml", "retries: 9", "retries: 8")],
-  ["another version runs", ({ docker }) => Object.assign(docker.named("a-standalone-1").Config, { Image: "milvusdb/milvus:v2.5.1" })],
-  ["etcd runs on other data", ({ docker }) => Object.assign(docker.named("a-etcd-1").Mounts[0], { Name: "third" })],
-  ["another project uses the data", ({ docker }) => docker.addOther("z-web-1", ofService("z", "web"), "a_etcd")],
-  ["an application in the project uses the data", ({ docker }) => docker.addOther("a-app-1", ofService("a", "app"), "a_etcd")],
-  ["a store has another image", ({ docker }) => {
-    const { Config } = docker.named("a-etcd-1");
-    Config.Image = "quay.io/coreos/etcd:v3.5.1";
-    Config.Labels["com.docker.compose.config-hash"] = "of the hotfix";
-  }],
-  ["a container mounts the new location", ({ docker }) => docker.addOther("z-web-1", ofService("z", "web"), "/new", "exited")],
+  [
+    "compose.yaml was edited",
+    (server) => edit(server, "deploy/compose.yaml", "retries: 9", "retries: 8"),
+  ],
+  [
+    "another version runs",
+    ({ docker }) =>
+      Object.assign(docker.named("a-standalone-1").Config, { Image: "milvusdb/milvus:v2.5.1" }),
+  ],
+  [
+    "etcd runs on other data",
+    ({ docker }) => Object.assign(docker.named("a-etcd-1").Mounts[0], { Name: "third" }),
+  ],
+  [
+    "another project uses the data",
+    ({ docker }) => docker.addOther("z-web-1", ofService("z", "web"), "a_etcd"),
+  ],
+  [
+    "an application in the project uses the data",
+    ({ docker }) => docker.addOther("a-app-1", ofService("a", "app"), "a_etcd"),
+  ],
+  [
+    "a store has another image",
+    ({ docker }) => {
+      const { Config } = docker.named("a-etcd-1");
+      Config.Image = "quay.io/coreos/etcd:v3.5.1";
+      Config.Labels["com.docker.compose.config-hash"] = "of the hotfix";
+    },
+  ],
+  [
+    "a container mounts the new location",
+    ({ docker }) => docker.addOther("z-web-1", ofService("z", "web"), "/new", "exited"),
+  ],
   ["an image is missing", ({ docker }) => Object.assign(docker, { missingImages: /minio/ })],
   ["the disk is full", ({ docker }) => Object.assign(docker, { inHelper: "df() { echo 0 0 0; }" })],
 ])("nothing stops if %s, also at a second attempt", async (_, setUp) => {
@@ -76,12 +113,17 @@ test.each([
 
 test("a script doesn't migrate from other files than those that it lists", async () => {
   const server = await Server.running(program("", 'data minio "/third"'));
-  server.checkOut({ ...server.host.files(), "cluster.mvs": inFolder, "move.sh": simple.file("move.sh") });
+  server.checkOut({
+    ...server.host.files(),
+    "cluster.mvs": inFolder,
+    "move.sh": simple.file("move.sh"),
+  });
   expect(await server.fail(move)).toContain("Generate the script again");
 });
 
 describe("a hotfix with `docker update`", () => {
-  const update = ({ docker }) => Object.assign(docker.named("a-standalone-1").HostConfig, { Memory: 3 * 2 ** 30 });
+  const update = ({ docker }) =>
+    Object.assign(docker.named("a-standalone-1").HostConfig, { Memory: 3 * 2 ** 30 });
 
   test("is given up on request, and the second run needs no request", async () => {
     const server = simple.copy();
@@ -94,7 +136,10 @@ describe("a hotfix with `docker update`", () => {
   });
 
   test("is no obstacle once the cluster file has it", async () => {
-    const server = await beforeMove(plain, program("standalone { memory 3Gi }", 'data etcd "/new"'));
+    const server = await beforeMove(
+      plain,
+      program("standalone { memory 3Gi }", 'data etcd "/new"'),
+    );
     update(server);
     await server.succeed(move);
   });
@@ -111,17 +156,23 @@ test.each([
   "distributed < milvus 3.0.6; storage pulsar(3), etcd(3), minio(4); proxy x2; group hot { querynode x2 }",
   "distributed < milvus 2.6.27; storage kafka(3), seaweedfs; cdc",
 ])("the script names each service of %s, and none of the override file", async (text) => {
-  const withEtcdIn = (folder) => `cluster a ${text}; target compose { out "deploy"; data etcd "${folder}" } >`;
-  const override = { "deploy/compose.override.yaml": "services: {console: {image: zilliz/attu:v2.6}}\n" };
+  const withEtcdIn = (folder) =>
+    `cluster a ${text}; target compose { out "deploy"; data etcd "${folder}" } >`;
+  const override = {
+    "deploy/compose.override.yaml": "services: {console: {image: zilliz/attu:v2.6}}\n",
+  };
   const server = new Server(withEtcdIn("./old"), override);
   await server.milvusc("build");
   server.edit(withEtcdIn("./new"));
   await server.milvusc("build --script move.sh");
 
   const [, names] = /or replaced: (.*?)\.$/ms.exec(server.file("move.sh"));
-  expect(names.split(/[\s#,]+/).filter((name) => name !== "and").sort()).toEqual(
-    Object.keys(parse(server.file("deploy/compose.yaml")).services).sort(),
-  );
+  expect(
+    names
+      .split(/[\s#,]+/)
+      .filter((name) => name !== "and")
+      .sort(),
+  ).toEqual(Object.keys(parse(server.file("deploy/compose.yaml")).services).sort());
 });
 
 test("copies on one disk must fit together", async () => {
@@ -143,7 +194,11 @@ test.each([
 
   goElsewhere(server);
   await server.succeed(`${move} back`);
-  expect([server.isRunning, server.docker.read("/new"), server.markers]).toEqual([true, undefined, []]);
+  expect([server.isRunning, server.docker.read("/new"), server.markers]).toEqual([
+    true,
+    undefined,
+    [],
+  ]);
 });
 
 test("`back` also works after the cluster file was reverted", async () => {
@@ -151,7 +206,11 @@ test("`back` also works after the cluster file was reverted", async () => {
   await server.runWith(move, whileCopying, "killed");
   server.edit(plain);
   await server.succeed(`${move} back`);
-  expect([server.docker.rows, server.docker.read("b_etcd"), server.markers]).toEqual(["55", undefined, []]);
+  expect([server.docker.rows, server.docker.read("b_etcd"), server.markers]).toEqual([
+    "55",
+    undefined,
+    [],
+  ]);
 });
 
 test("a copy is not used if Milvus has run meanwhile", async () => {
@@ -169,7 +228,8 @@ describe("two runs", () => {
     const { exit } = await server.runWith(move, whileCopying, async () => {
       const other = server.copy();
       other.handLockToAnn();
-      for (const line of [move, `${move} back`]) expect(messagesOf(await other.fail(line))).toMatchSnapshot();
+      for (const line of [move, `${move} back`])
+        expect(messagesOf(await other.fail(line))).toMatchSnapshot();
     });
     expect(exit).toBe(0);
   });
@@ -186,8 +246,13 @@ describe("two runs", () => {
 
   test("a run that loses its lock just before a deletion deletes nothing", async () => {
     const server = simple.copy();
-    const { said } = await server.runWith(move, /-exec rm -rf \{\} \+$/, () => server.succeed(move));
-    expect([said.includes("no longer holds the lock"), server.docker.read("/new")]).toEqual([true, "55"]);
+    const { said } = await server.runWith(move, /-exec rm -rf \{\} \+$/, () =>
+      server.succeed(move),
+    );
+    expect([said.includes("no longer holds the lock"), server.docker.read("/new")]).toEqual([
+      true,
+      "55",
+    ]);
   });
 
   test("an old checkout changes nothing after the move", async () => {
@@ -196,7 +261,11 @@ describe("two runs", () => {
     goElsewhere(server);
     await server.run(move);
     expect(await server.succeed(`${move} back`)).toContain("no unfinished migration");
-    expect([server.isRunning, server.docker.read("/new"), server.docker.read("a_etcd")]).toEqual([true, "55", "5"]);
+    expect([server.isRunning, server.docker.read("/new"), server.docker.read("a_etcd")]).toEqual([
+      true,
+      "55",
+      "5",
+    ]);
   });
 });
 
@@ -268,7 +337,9 @@ test("no login of an object store is in the script or on a command line", async 
   const login = 'credentials { access-key "operator"; secret-key "test-password-1" }';
   const server = await beforeMove(plain, program(`storage minio(4) { ${login} }`));
   await server.succeed(move);
-  expect(server.calls.filter((call) => call.includes('printf %s "$MINIO_ROOT_PASSWORD"'))).toHaveLength(2);
+  expect(
+    server.calls.filter((call) => call.includes('printf %s "$MINIO_ROOT_PASSWORD"')),
+  ).toHaveLength(2);
   expect([server.file("move.sh"), ...server.calls].join()).not.toMatch(/test-password-1|value of/);
 });
 
@@ -279,7 +350,8 @@ test("a move of the objects does not ask a shared network for the old store by i
   const [run, id] = [docker.run.bind(docker), docker.named("a-minio-1").Id.slice(0, 12)];
   const addresses = [];
   docker.run = (words, options) => {
-    if (words[0] === "network") return words[1] === "ls" ? "1" : '[{"Id":"1","Name":"shop_default"}]';
+    if (words[0] === "network")
+      return words[1] === "ls" ? "1" : '[{"Id":"1","Name":"shop_default"}]';
     addresses.push(options.variables?.OLD_URL);
     return run(words, options);
   };
@@ -296,11 +368,14 @@ test("going back is a move that keeps the newer rows, and deletes the old copy o
   await server.succeed("milvusc apply --delete-copy", move);
   await expectMoved(server);
   expect(server.docker.read("a_etcd")).toBe("555");
-  expect(Object.keys(server.host.files()).filter((name) => name.includes("compose.old"))).toHaveLength(2);
+  expect(
+    Object.keys(server.host.files()).filter((name) => name.includes("compose.old")),
+  ).toHaveLength(2);
 });
 
 test("a renamed cluster moves to its new folder, and other clusters and targets keep their files", async () => {
-  const cluster = (name, port) => `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client ${port} >\n`;
+  const cluster = (name, port) =>
+    `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client ${port} >\n`;
   const build = "build cluster.mvs --target compose --target helm --out .";
   const server = new Server(cluster("a", 19530) + cluster("other", 19531));
   await server.milvusc(build);
@@ -311,13 +386,18 @@ test("a renamed cluster moves to its new folder, and other clusters and targets 
 
   await server.succeed(move, move);
   const after = server.host.files();
-  const changed = Object.keys({ ...before, ...after }).filter((name) => before[name] !== after[name]);
-  expect([...new Set(changed.map((name) => name.replace(/[^/]*$/, "")))].sort()).toEqual(["a/compose/", "b/compose/"]);
-  expect([after["a/compose/compose.yaml"], after["a/compose/compose.old.yaml"], server.docker.read("b_etcd")]).toEqual([
-    undefined,
-    before["a/compose/compose.yaml"],
-    "55",
+  const changed = Object.keys({ ...before, ...after }).filter(
+    (name) => before[name] !== after[name],
+  );
+  expect([...new Set(changed.map((name) => name.replace(/[^/]*$/, "")))].sort()).toEqual([
+    "a/compose/",
+    "b/compose/",
   ]);
+  expect([
+    after["a/compose/compose.yaml"],
+    after["a/compose/compose.old.yaml"],
+    server.docker.read("b_etcd"),
+  ]).toEqual([undefined, before["a/compose/compose.yaml"], "55"]);
 });
 
 describe("--delete-copy", async () => {
@@ -326,19 +406,34 @@ describe("--delete-copy", async () => {
 
   test.each([
     ["deletes the old data of a move", () => undefined, undefined],
-    ["keeps old data that has changed", ({ docker }) => docker.write("a_etcd", "rows", "later"), "later"],
-    ["keeps old data that a container mounts", ({ docker }) => docker.addOther("web", {}, "a_etcd", "exited"), "5"],
+    [
+      "keeps old data that has changed",
+      ({ docker }) => docker.write("a_etcd", "rows", "later"),
+      "later",
+    ],
+    [
+      "keeps old data that a container mounts",
+      ({ docker }) => docker.addOther("web", {}, "a_etcd", "exited"),
+      "5",
+    ],
     ["keeps old data while Milvus is down", (server) => server.compose("stop"), "5"],
   ])("%s", async (_, between, left) => {
     const server = moved.copy();
     between(server);
     const { exit } = await server.run("milvusc apply --delete-copy");
-    expect([exit, server.docker.read("a_etcd")], server.log).toEqual([left === undefined ? 0 : 1, left]);
-    const isNoted = [...server.docker.volumes.values()].some((labels) => labels["milvusc.location"] === "a_etcd");
+    expect([exit, server.docker.read("a_etcd")], server.log).toEqual([
+      left === undefined ? 0 : 1,
+      left,
+    ]);
+    const isNoted = [...server.docker.volumes.values()].some(
+      (labels) => labels["milvusc.location"] === "a_etcd",
+    );
     expect(isNoted).toBe(left !== undefined);
   });
 });
 
 test("the stored checksums are those of `cksum`, with which 0.19 has made them", () => {
-  expect(["", "123456789", "ä\n".repeat(200)].map(checksumOf)).toEqual([4294967295, 930766865, 2520605975]);
+  expect(["", "123456789", "ä\n".repeat(200)].map(checksumOf)).toEqual([
+    4294967295, 930766865, 2520605975,
+  ]);
 });

@@ -1,12 +1,25 @@
 /** With foreign containers that share our labels, no procedure on Compose stops, replaces or deletes one. */
 import { afterAll, expect, test } from "vitest";
-import { beforeMove, beforeUpgrade, plain, program, runSteps, whileCopying, removeServers } from "./server.ts";
+import { patience } from "../../../generator/runs.ts";
+import {
+  beforeMove,
+  beforeUpgrade,
+  plain,
+  program,
+  removeServers,
+  runSteps,
+  whileCopying,
+} from "./server.ts";
 
 afterAll(removeServers);
 
 /** Services of another file and of a project with a similar name, and containers of images that Compose has built. */
 const foreign = ["etcd", "minio", "standalone"].flatMap((name) => [
-  ...[`shop-${name}`, `${name}s`, `${name}9-worker`].map((service) => ({ project: "a", service, oneoff: "False" })),
+  ...[`shop-${name}`, `${name}s`, `${name}9-worker`].map((service) => ({
+    project: "a",
+    service,
+    oneoff: "False",
+  })),
   { project: "a-shop", service: name, oneoff: "False" },
 ]);
 const lookalikes = ["etcd", "minio"].map((service) => ({ project: "a", service, oneoff: "True" }));
@@ -33,10 +46,12 @@ test.each([
     beforeUpgrade,
     (server) => runSteps(server, "copy", "upgrade", "rollback", "delete-copy"),
   ],
-])("%s", async (_, prepare, run) => {
+])("%s", patience, async (_, prepare, run) => {
   const server = await prepare();
-  for (const [index, labels] of [...foreign, ...lookalikes].entries()) server.docker.addOther(`other-${index}`, labels);
-  const listOthers = () => structuredClone(server.docker.containers.filter(({ Name }) => Name.startsWith("/other-")));
+  for (const [index, labels] of [...foreign, ...lookalikes].entries())
+    server.docker.addOther(`other-${index}`, labels);
+  const listOthers = () =>
+    structuredClone(server.docker.containers.filter(({ Name }) => Name.startsWith("/other-")));
 
   const before = listOthers();
   await run(server);

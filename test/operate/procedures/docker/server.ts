@@ -61,7 +61,10 @@ export class Server extends World {
     const { "cluster.mvs": text, ...files } = this.host.files();
     const copy = new Server(text, files);
     const { root: own } = copy.docker;
-    Object.assign(copy.docker, structuredClone({ ...this.docker, world: undefined }), { world: copy, root: own });
+    Object.assign(copy.docker, structuredClone({ ...this.docker, world: undefined }), {
+      world: copy,
+      root: own,
+    });
     // Times are part of a store's fingerprint, and Node.js would round them.
     spawnSync("cp", ["-a", `${this.docker.root}/.`, own]);
     return Object.assign(copy, { time: this.time, log: this.log });
@@ -97,7 +100,9 @@ export class Server extends World {
 
   /** The names of the lock, the markers and the helpers. */
   get markers() {
-    return this.docker.containers.map(({ Name }) => Name).filter((name) => /-milvusc-|-run-/.test(name));
+    return this.docker.containers
+      .map(({ Name }) => Name)
+      .filter((name) => /-milvusc-|-run-/.test(name));
   }
 
   /**
@@ -106,9 +111,14 @@ export class Server extends World {
    */
   async run(line, answer = undefined) {
     const words = line.split(" ");
-    const given = words.splice(0, words.findIndex((word) => !word.includes("=")));
+    const given = words.splice(
+      0,
+      words.findIndex((word) => !word.includes("=")),
+    );
     const calls =
-      words[0] === "sh" ? this.#runScript(words[1], words.slice(2)) : [[{}, [...words.slice(2), "--yes"]]];
+      words[0] === "sh"
+        ? this.#runScript(words[1], words.slice(2))
+        : [[{}, [...words.slice(2), "--yes"]]];
 
     let [exit, said] = [calls.length === 0 ? 2 : 0, ""];
     for (const [ofScript, options] of calls) {

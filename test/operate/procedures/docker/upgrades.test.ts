@@ -1,4 +1,5 @@
 /** Upgrades and rollbacks on Compose, with upgrade.sh and with `apply`. interruptions.test.ts has faults at any call. */
+import { rmSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { linesWith, messagesOf } from "../../../support/printed.ts";
 import {
@@ -9,8 +10,10 @@ import {
   plain,
   prepareStep,
   program,
+  removeServers,
   runSteps,
-  whileCopying, removeServers } from "./server.ts";
+  whileCopying,
+} from "./server.ts";
 
 afterAll(removeServers);
 
@@ -81,7 +84,8 @@ test("so does an edit of compose.yaml", async () => {
   expect(await failStep(server, "copy")).toContain("compose.yaml");
   expect([server.isRunning, server.markers]).toEqual([true, []]);
 
-  for (const step of ["copy", "upgrade"]) await server.succeed(`OVERWRITE=1 ${prepareStep(server, step)}`);
+  for (const step of ["copy", "upgrade"])
+    await server.succeed(`OVERWRITE=1 ${prepareStep(server, step)}`);
   expect(rowsOf(server)).toBe("56");
 });
 
@@ -153,8 +157,16 @@ test.each([
 });
 
 test.each([
-  ["a rollback without the copy", ({ docker }) => docker.run(["volume", "rm", "a-2.5.27"], {}), "rollback"],
-  ["a rollback with a short copy", ({ docker }) => docker.write("a-2.5.27", "complete/etcd/rows", ""), "rollback"],
+  [
+    "a rollback without the copy",
+    ({ docker }) => docker.run(["volume", "rm", "a-2.5.27"], {}),
+    "rollback",
+  ],
+  [
+    "a rollback with a short copy",
+    ({ docker }) => docker.write("a-2.5.27", "complete/etcd/rows", ""),
+    "rollback",
+  ],
   ["the start of the old version", (server) => server.compose("down"), "cancel"],
   ["the last step while Milvus is down", (server) => server.compose("stop"), "delete-copy"],
 ])("%s is refused after the upgrade", async (_, setUp, step) => {
@@ -208,8 +220,8 @@ test("the copy and the rollback wait for the user's copy of an external store", 
 
 test("an upgrade that 0.7 began keeps its copy, and is rolled back", async () => {
   const server = upgraded.copy();
-  server.docker.inHelper = `rm -f ${server.docker.pathOf("a-2.5.27")}/{listings,fingerprint,files.tar}`;
-  server.docker.run(["run", "-v", "a-2.5.27:/to", "rm /to/state"], {});
+  for (const name of ["state", "listings", "fingerprint", "files.tar"])
+    rmSync(server.docker.pathOf("a-2.5.27", name));
   await failStep(server, "copy");
   await runSteps(server, "rollback");
   expect(rowsOf(server)).toBe("55");
@@ -219,7 +231,9 @@ test("`apply` counts the steps of an upgrade once", async () => {
   const server = fresh.copy();
   server.edit(newer);
   const said = await server.succeed("milvusc apply --upgrade copy");
-  expect([...new Set(said.match(/(?<=Step )\d of \d/g))]).toEqual([1, 2, 3, 4, 5, 6].map((step) => `${step} of 6`));
+  expect([...new Set(said.match(/(?<=Step )\d of \d/g))]).toEqual(
+    [1, 2, 3, 4, 5, 6].map((step) => `${step} of 6`),
+  );
 });
 
 describe.each([
@@ -258,7 +272,10 @@ test("a ready copy keeps a move out, and a rollback uses up later copies only", 
 
   server.edit(plain);
   expect(await runSteps(server, "copy", "rollback")).toMatch(/written since .* will be lost/);
-  expect(volumes.map((volume) => server.docker.read(volume, "state"))).toEqual(["changed\n", "restored\n"]);
+  expect(volumes.map((volume) => server.docker.read(volume, "state"))).toEqual([
+    "changed\n",
+    "restored\n",
+  ]);
 });
 
 test("nothing is erased next to a writer that has started after the first check", async () => {
@@ -270,7 +287,9 @@ test("nothing is erased next to a writer that has started after the first check"
 
 test("a rollback restores a folder that is inside another", async () => {
   const block = 'data etcd "/data/etcd"; data standalone "/data"';
-  const server = await beforeUpgrade(program('allow shared-data "a test"', block).replace(/allow.*"a test"/, ""));
+  const server = await beforeUpgrade(
+    program('allow shared-data "a test"', block).replace(/allow.*"a test"/, ""),
+  );
   await runSteps(server, "copy", "upgrade", "rollback");
   expect(["/data", "/data/etcd"].map((folder) => server.docker.read(folder))).toEqual(["55", "55"]);
 });
@@ -279,6 +298,7 @@ test("streaming nodes start first in the upgrade to 2.6", async () => {
   const server = await beforeUpgrade(
     'cluster a distributed < milvus 2.5.27; storage kafka; mixcoord; target compose { out "deploy" } >',
   );
+  server.docker.write("a_etcd", "rows", "5");
   await runSteps(server, "copy", "upgrade");
   const starts = server.calls.filter((call) => call.startsWith("docker compose up -d"));
   expect(starts).toEqual(["docker compose up -d streamingnode", "docker compose up -d --wait"]);
@@ -286,7 +306,9 @@ test("streaming nodes start first in the upgrade to 2.6", async () => {
 
 test("a copy is deleted only while a query node runs", async () => {
   const server = await beforeUpgrade(plain);
-  server.edit('cluster a distributed < milvus 2.6.27; storage woodpecker; target compose { out "deploy" } >');
+  server.edit(
+    'cluster a distributed < milvus 2.6.27; storage woodpecker; target compose { out "deploy" } >',
+  );
   server.compose("down");
   server.checkOut({ "cluster.mvs": server.file("cluster.mvs") });
   await server.milvusc("build");
