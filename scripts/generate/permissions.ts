@@ -30,7 +30,7 @@ const applyPermissions = [
   {
     subcommands: ["create", "replace"],
     permission: "`get`, `create` and `update` on `secrets`",
-    use: "Checking your Secrets, and storing generated passwords.",
+    use: "Checking your Secrets, and storing generated passwords and the files of revisions.",
   },
   {
     subcommands: ["create", "delete"],

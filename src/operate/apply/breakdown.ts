@@ -41,6 +41,13 @@ export class BreakdownWatch {
   #upAt: number | undefined;
   #downSince: number | undefined;
 
+  readonly #expectsNodes: boolean;
+
+  /** `expectsNodes`: the user has said that a node for the new pods will come, so the run waits for it. */
+  constructor(expectsNodes = false) {
+    this.#expectsNodes = expectsNodes;
+  }
+
   /** When all components that requests need last had a ready replica, if one has had none since. */
   get downSince(): number | undefined {
     return this.#downSince;
@@ -81,6 +88,8 @@ export class BreakdownWatch {
           throw await explain(cause, "keeps crashing");
         continue;
       }
+      if (fault.kind === "unschedulable" && this.#expectsNodes) continue;
+
       const key = `${replica} ${fault.kind}`;
       const since = earlier.get(key) ?? now;
       this.#faults.set(key, since);

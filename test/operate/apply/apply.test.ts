@@ -432,7 +432,7 @@ describe("a first installation that never started", () => {
   async function unstarted(target) {
     const world = new World(headline(target, nowhere));
     const { exit, said } = await world.apply(short);
-    expect(said).toMatch(/\(code: unschedulable-pod\)/);
+    expect(said).toMatch(/milvusc: .* can't start: can't be scheduled/);
     expect([exit, said]).toEqual([1, expect.stringContaining("error[unschedulable-pod]")]);
     world.edit(headline(target));
     return world;

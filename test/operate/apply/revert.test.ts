@@ -32,6 +32,7 @@ function sabotage(world: World): World {
     if (size === 3 || size === 5) {
       milvus.RestartCount = 1 + Math.floor(ageOf(milvus.Id) / 10);
       milvus.State = {
+        StartedAt: world.now(),
         Status: "restarting",
         ExitCode: size === 3 ? 137 : 2,
         OOMKilled: size === 3,
@@ -193,7 +194,7 @@ test("a pod that no node takes is reverted", async () => {
       block: "place standalone { node-label pool typo }",
     }),
   );
-  const { errors, said } = await world.apply(["--yes", "--allow", "unschedulable-pod"]);
+  const { errors, said } = await world.apply();
   expect(errors, said).toMatch(/Revision 2 failed, because .* can't be scheduled/);
   expect(historyOf(world)).toEqual(reverted);
 });

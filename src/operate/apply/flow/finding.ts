@@ -1,11 +1,10 @@
 /** Asks the doctor about the cluster, while `apply` waits and when it ends. */
 
-import { once } from "../../../base/text/once.ts";
+import { createCache } from "../../../base/text/once.ts";
 import type { Diagnosis, LogChoice } from "../../doctor/diagnosis.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
 import { BreakdownWatch } from "../breakdown.ts";
 import { type Listener, Run } from "../carry-out.ts";
-import type { Installer } from "../installer.ts";
 import type { Session } from "./session.ts";
 
 /** The first is this run's own lock. For the second, the progress has shown the log already. */
@@ -14,8 +13,15 @@ const needlessHints = ["unfinished-procedure", "unknown-failure"];
 /** No edit of the program repairs these. */
 export const nodeFaults = ["unready-node", "stranded-volume"];
 
-/** One watch follows all steps and waits of a run. */
-export const watchOf = once((_: Installer) => new BreakdownWatch());
+const watches = createCache<BreakdownWatch>();
+
+/** Returns the one watch that follows all steps and waits of a session. */
+export function watchOf({ environment, request }: Session): BreakdownWatch {
+  return watches(
+    [environment],
+    () => new BreakdownWatch(request.allowed.includes("unschedulable-pod")),
+  );
+}
 
 /** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
 export function createRun(session: Session): Run {
@@ -52,7 +58,7 @@ export function createRun(session: Session): Run {
     onTick: isTerminal ? () => output.activity("still running", elapsed()) : undefined,
     onStall,
   };
-  return new Run(installer, environment, listener, watchOf(installer));
+  return new Run(installer, environment, listener, watchOf(session));
 }
 
 /** Returns what `milvusc doctor` finds now. `seconds` is its `--timeout`. */

@@ -98,7 +98,7 @@ export async function revertChange(
     return "failed";
   }
 
-  const outage = describeOutage(watchOf(failed.installer).downSince, environment.machine.now());
+  const outage = describeOutage(watchOf(failed).downSince, environment.machine.now());
   const result = conclusion.isConfirmed
     ? `Revision ${good} is serving again. ${outage}`
     : `Revision ${good} is running again, but milvusc couldn't check that searches work. ${outage}`;

@@ -102,12 +102,18 @@ export class NamespaceRecords implements Records {
     return forbidden.length > 0 ? undefined : { packed: objects[0]?.data?.revisions };
   }
 
-  /** A client-side apply would copy the content into an annotation, which `kubectl describe` prints. */
+  /** `kubectl apply` would copy the content into an annotation, and needs the permission to patch Secrets. */
   async writeArchive(packed: string): Promise<void> {
     const namespace = this.#namespace;
-    const input = JSON.stringify({ ...this.#archive, data: { revisions: packed } });
-    const command = namespace.kubectl("apply", "--server-side", "--force-conflicts", "-f", "-");
-    await namespace.tools.read(command, { input });
+    const [stored] = await namespace.find([this.#archive]);
+    const metadata = {
+      ...this.#archive.metadata,
+      resourceVersion: stored?.metadata.resourceVersion,
+    };
+    const input = JSON.stringify({ ...this.#archive, metadata, data: { revisions: packed } });
+    await namespace.tools.read(namespace.kubectl(stored ? "replace" : "create", "-f", "-"), {
+      input,
+    });
   }
 }
 

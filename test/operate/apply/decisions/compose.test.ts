@@ -261,14 +261,14 @@ describe("a crash", () => {
     );
   };
 
-  test("is shown at once, and ends the run when it keeps happening", () => {
+  test("is shown at once, and counted for its container", () => {
     expect(follow(create("etcd"))).toMatchObject([
-      { reason: "exited with code 2", isPermanent: false },
-      { isPermanent: true },
+      { reason: "exited with code 2", fault: { exits: 1 }, replica: expect.any(String) },
+      { fault: { exits: 20 } },
     ]);
   });
 
-  test("ends the run although each `up` repeats a task that the service waits for", () => {
+  test("has no excuse although each `up` repeats a task that the service waits for", () => {
     const withTask = [
       { name: "owner", count: 1, isTask: true },
       { name: "proxy", count: 1, waitsFor: [{ workload: "owner" }] },
@@ -279,11 +279,7 @@ describe("a crash", () => {
     );
 
     expect(rounds.map(({ ready }) => ready.length)).toEqual([0, 1, 1, 1, 1]);
-    expect(rounds.at(-1).causes).toMatchObject([{ component: "proxy", isPermanent: true }]);
-  });
-
-  test("is normal while a store is not ready", () => {
-    expect(follow(create("etcd", {}, { health: "starting" }))[1].isPermanent).toBe(false);
+    expect(rounds.at(-1).unready).toMatchObject([{ name: "proxy", role: "milvus", isDown: true }]);
   });
 
   test("of the container that an undo replaces does not count", () => {

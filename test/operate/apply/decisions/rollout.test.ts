@@ -116,6 +116,35 @@ describe("a StatefulSet", () => {
     expect(causes.map(({ isPermanent }) => isPermanent === true)).toEqual([ends]);
   });
 
+  const unplaced = {
+    ...members("new pending")[0],
+    status: {
+      phase: "Pending",
+      conditions: [{ type: "PodScheduled", status: "False", reason: "Unschedulable" }],
+    },
+  };
+  const scaleUp = {
+    kind: "Event",
+    metadata: {},
+    reason: "TriggeredScaleUp",
+    involvedObject: { uid: "uid-0" },
+  };
+
+  test.each([
+    ["a crash", members("new crashing"), true],
+    ["a crash of the old template", members("old crashing"), false],
+    ["a pod without a node", [unplaced], true],
+    ["a pod for which a node is being added", [unplaced, scaleUp], false],
+    [
+      "a pod that waits for another to end",
+      [unplaced, members("old ready, old ready terminating")[1]],
+      false,
+    ],
+  ])("with %s can break down", (_, objects, counts) => {
+    const { causes, unready } = progressOf(namespace, [etcd], [etcd, ...objects]);
+    expect([causes[0].replica !== undefined, unready[0].isDown]).toEqual([counts, true]);
+  });
+
   test.each([
     [0, { waiting: {} }, true],
     [1, { running: {} }, true],
@@ -227,7 +256,7 @@ describe("the operator", () => {
     return [
       {
         kind: "Deployment",
-        metadata: { name, ownerReferences: [{ uid: "shop" }] },
+        metadata: { name, ownerReferences: [{ kind: "Milvus", name: "shop", uid: "shop" }] },
         spec: { replicas, template: { spec: specWith(image) } },
         status: { observedGeneration: 1, replicas, updatedReplicas: replicas, readyReplicas },
       },

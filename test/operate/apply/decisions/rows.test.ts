@@ -63,7 +63,7 @@ async function verify(before, after, procedure = {}, { token, named } = {}) {
   };
   const environment = { machine, user: { interruption: new AbortController().signal } };
   const session = {
-    request: { token },
+    request: { token, allowed: [] },
     report: {},
     environment,
     cluster: { kind: "project", engine: new Engine("docker", environment) },

@@ -47,7 +47,7 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
   let time = 0;
   const session = {
     host,
-    request: { selection: [] },
+    request: { selection: [], allowed: [] },
     report: {},
     built: { files: [], folder: "deploy", resolved },
     planned: { request: { sources: { listClusterFiles: () => [] } } },
