@@ -4,6 +4,9 @@ import { applyChosenTheme } from "./theme.ts";
 
 const area = find("#picture");
 
+/** At this scale, the smallest labels have 11 pixels. On a narrower screen, the picture scrolls sideways. */
+const leastScale = 0.85;
+
 export function showPicture(
   svg: string | undefined,
   choose?: (component: string) => Promise<void>,
@@ -11,6 +14,8 @@ export function showPicture(
   area.classList.toggle("outdated", svg === undefined);
   if (svg === undefined) return;
   area.innerHTML = svg;
+  const picture = area.querySelector("svg");
+  if (picture) picture.style.minWidth = `${picture.viewBox.baseVal.width * leastScale}px`;
   applyChosenTheme();
   if (choose === undefined) return;
   const boxes = [...area.querySelectorAll<SVGElement>("[data-component]")];

@@ -29,12 +29,16 @@ export function searchSections(file: string): SearchSection[] {
 }
 
 /**
- * Returns the weight of a result, by its address. A rule's page has one word in its title and little text, so it would
- * outrank the guide, and so would a short step of the tutorial. VitePress copies this function's source into the page,
- * so it can use nothing from outside.
+ * Returns the weight of a result for one word of the query. The top of the guide that is named after the word comes
+ * first. A rule's page has one word in its title and little text, so it would outrank the guide, and so would a short
+ * step of the tutorial. VitePress copies this function's source into the page, so it can use nothing from outside.
  */
-export function weighResult(address: string): number {
-  return /\/(?:rules|reference)\/|(?:troubleshooting|tutorial)\./.test(address) ? 0.7 : 1;
+export function weighResult(address: string, term: string, section?: Record<string, unknown>): number {
+  if (/\/(?:rules|reference)\/|(?:troubleshooting|tutorial)\./.test(address)) return 0.7;
+
+  const page = /([^/]+)\.html/.exec(address)?.[1];
+  const isTop = Array.isArray(section?.titles) && section.titles.length === 0;
+  return isTop && (page === term || page === `${term}s`) ? 4 : 1;
 }
 
 /** Returns the words of a text, and also each whole code such as `exceeded-quota`. VitePress copies this source too. */

@@ -1,4 +1,5 @@
 /** The manual's site in a real browser, below a path as on GitHub Pages. */
+import { fontSizes } from "../../src/compiler/graph/picture/shapes.ts";
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
@@ -119,11 +120,11 @@ withOracle("site", findBrowser, (command) => {
       .toBe("querynode x4");
   });
 
-  test("no tablet scrolls sideways", async ({ onTestFinished }) => {
+  test.for(["operate/backups", "bench/index"])("no tablet scrolls sideways on %s", async (path, { onTestFinished }) => {
     const page = await browser.newPage();
     onTestFinished(() => page.close());
-    await page.goto(`${address}operate/backups.html`, { waitUntil: "networkidle" });
-    for (const width of [768, 820, 960, 1024]) {
+    await page.goto(`${address}${path}.html`, { waitUntil: "networkidle" });
+    for (const width of [768, 820, 960, 1000, 1024]) {
       await page.setViewportSize({ width, height: 1000 });
       expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
     }
@@ -174,6 +175,9 @@ withOracle("site", findBrowser, (command) => {
       ["PVC", "operate/disks"],
       ["argocd", "deploy/gitops"],
       ["backup", "operate/backups"],
+      ["backups", "operate/backups"],
+      ["kubernetes", "deploy/kubernetes"],
+      ["helm", "deploy/helm"],
       ["back up", "operate/backups"],
       ["restart", "operate/stopping"],
       ["scale", "operate/scaling"],
@@ -229,6 +233,10 @@ withOracle("site", findBrowser, (command) => {
         .first()
         .click();
       await page.locator("#text", { hasText: "services:" }).waitFor();
+      const scale = await page.evaluate(`document.querySelector("#picture svg").getScreenCTM().a`);
+      expect(fontSizes.small * scale).toBeGreaterThanOrEqual(11);
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
+
       await page.getByRole("link", { name: "Manual" }).click();
       await page.locator("main").getByRole("link", { name: "Manual" }).click();
       await page.locator("main").getByRole("link", { name: "Commands" }).click();
