@@ -33,7 +33,11 @@ export function searchSections(file: string): SearchSection[] {
  * first. A rule's page has one word in its title and little text, so it would outrank the guide, and so would a short
  * step of the tutorial. VitePress copies this function's source into the page, so it can use nothing from outside.
  */
-export function weighResult(address: string, term: string, section?: Record<string, unknown>): number {
+export function weighResult(
+  address: string,
+  term: string,
+  section?: Record<string, unknown>,
+): number {
   if (/\/(?:rules|reference)\/|(?:troubleshooting|tutorial)\./.test(address)) return 0.7;
 
   const page = /([^/]+)\.html/.exec(address)?.[1];

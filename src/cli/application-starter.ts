@@ -8,7 +8,7 @@ import { accessRole } from "../compiler/model/queries.ts";
 import type { Deployment } from "../compiler/model/schema.ts";
 import { isSplit } from "../compiler/model/service-names.ts";
 import { dataPlacesOf } from "../compiler/model/target-settings.ts";
-import { mainNames, nameCaveat } from "../compiler/project/names.ts";
+import { mainNames } from "../compiler/project/names.ts";
 import { entriesAt, get } from "../compiler/read/node.ts";
 import { projectOfFolder } from "../compiler/read/paths.ts";
 import { resolvedOf } from "../compiler/read/value.ts";
@@ -88,13 +88,6 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
         ]),
     ...printLogin(plain),
     "Then run `milvusc apply`.",
-    ...(has("name")
-      ? []
-      : [
-          "Compose names the project after the folder of each checkout, so you don't need to add `name:` to " +
-            `${file}.`,
-          nameCaveat,
-        ]),
   ];
   return { project, place: { out, statements: avoidNetworks(view, role), settings }, advice };
 }

@@ -61,6 +61,16 @@ function escapeFileName(word: string, host: Host): string {
   return word.startsWith("-") && host.kindOf(word) !== "nothing" ? `./${word}` : word;
 }
 
+/** What other tools call our options and values. */
+const synonyms: Readonly<Record<string, readonly string[]>> = {
+  k8s: ["kubernetes", "kubectl", "manifests"],
+  compose: ["docker", "docker-compose"],
+  "--out": ["--output", "--output-dir", "--outdir"],
+  "--yes": ["--auto-approve", "-auto-approve"],
+  "--tail": ["-n", "--lines"],
+  "--as": ["--env", "--environment"],
+};
+
 /** Creates the error for an unknown name. Its help suggests a similar name, or falls back to `list`. */
 export function unknownName(
   what: string,
@@ -68,8 +78,8 @@ export function unknownName(
   names: readonly string[],
   list = `Use one of: ${names.join(", ")}.`,
 ): UsageError {
-  const near = suggest(word, names);
-  const help = near === undefined ? list : `Did you mean "${near.name}"?`;
+  const near = names.find((name) => synonyms[name]?.includes(word)) ?? suggest(word, names)?.name;
+  const help = near === undefined ? list : `Did you mean "${near}"?`;
   return new UsageError(`unknown ${what} "${word}"`, help);
 }
 
@@ -77,10 +87,11 @@ function findOption(command: Command, name: string, written: string): Option {
   const found = command.options.find((option) => option.name === name);
   if (found !== undefined) return found;
   const names = [...command.options, { name: "help" }].map((option) => `--${option.name}`);
-  const near = suggest(written, names);
+  const near =
+    names.find((known) => synonyms[known]?.includes(written)) ?? suggest(written, names)?.name;
   throw new UsageError(
     `\`milvusc ${command.name}\` has no option ${written}`,
-    near === undefined ? `Use one of: ${names.join(", ")}.` : `Did you mean ${near.name}?`,
+    near === undefined ? `Use one of: ${names.join(", ")}.` : `Did you mean ${near}?`,
   );
 }
 
@@ -93,7 +104,10 @@ function checkedValue(option: Option, value: string | undefined, isRepeated: boo
   if (!value) throw new UsageError(`missing value: --${name} ${placeholder}`);
   if (isRepeated && !many) throw new UsageError(`--${name} may be used only once`);
   const meant = option.aliases?.get(value) ?? value;
-  checkChoice(`value of --${name}`, meant, choices);
+  if (typeof choices === "object" && !choices.includes(meant)) {
+    const { help } = unknownName("value", meant, choices);
+    throw new UsageError(`--${name} doesn't accept "${meant}"`, help);
+  }
   return meant;
 }
 

@@ -11,6 +11,7 @@ import { targetEntries } from "../review/targets.ts";
 import { unknownName } from "./arguments.ts";
 import { type Call, exitCodes, UsageError } from "./command.ts";
 import { selectByName } from "./selection.ts";
+import { forUsersSituation } from "./unbuilt.ts";
 
 export function optionsOf(call: Call, sources: Sources) {
   return {
@@ -87,10 +88,10 @@ export async function report(
       await render(diagnostics, format),
       format === "github" ? "annotations" : "text",
     );
-  else if (diagnostics.some(asksSomething))
-    host.writeError(
-      await render(diagnostics.filter(asksSomething), format, styleOf(host, host.errors)),
-    );
+  else if (diagnostics.some(asksSomething)) {
+    const shown = forUsersSituation(host, diagnostics.filter(asksSomething));
+    host.writeError(await render(shown, format, styleOf(host, host.errors)));
+  }
 }
 
 export function styleOf(host: Host, { isTerminal, columns }: Terminal): PrettyStyle {

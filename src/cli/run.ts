@@ -126,7 +126,7 @@ async function help(
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   build: ["compile", "generate", "render", "template"],
   check: ["lint", "validate"],
-  apply: ["deploy", "install", "up"],
+  apply: ["deploy", "install", "up", "start", "run"],
   fmt: ["format"],
 };
 
@@ -144,7 +144,12 @@ const pointers: Readonly<Record<string, string>> = {
 async function findCommand(name: string): Promise<Command> {
   if (Object.hasOwn(commands, name)) return await commands[name as keyof typeof commands]();
   if (name.startsWith("-"))
-    throw new UsageError(`unknown option ${name}`, "Run `milvusc --help` for a list of commands.");
+    throw new UsageError(
+      `unknown option ${name}`,
+      /^-[vV]$/.test(name)
+        ? "Did you mean --version?"
+        : "Run `milvusc --help` for a list of commands.",
+    );
   if (Object.hasOwn(pointers, name))
     throw new UsageError(`unknown command "${name}"`, pointers[name]);
   const meant = Object.entries(otherNames).find(([, words]) => words.includes(name))?.[0];

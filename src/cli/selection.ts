@@ -121,7 +121,8 @@ export function selectByName<Cluster extends { readonly name: string }>(
 }
 
 export const templateHelp =
-  "Add `standalone` or `distributed` after the cluster's name. A cluster without either is only a template.";
+  "Declare one as `cluster NAME standalone < … >` or `cluster NAME distributed < … >`. Without either word, a " +
+  "cluster is only a template.";
 
 /** Returns the error for `milvusc apply dev`. Undefined unless the last operand names a cluster. */
 export async function explainClusterOperand(

@@ -1,11 +1,12 @@
 /** The manual's site in a real browser, below a path as on GitHub Pages. */
-import { fontSizes } from "../../src/compiler/graph/picture/shapes.ts";
+
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { pagePaths } from "../../scripts/manual-layout.ts";
+import { fontSizes } from "../../src/compiler/graph/picture/shapes.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 import { sampleOf } from "../generator/runs.ts";
 import { listFiles } from "../support/fixture.ts";
@@ -120,15 +121,18 @@ withOracle("site", findBrowser, (command) => {
       .toBe("querynode x4");
   });
 
-  test.for(["operate/backups", "bench/index"])("no tablet scrolls sideways on %s", async (path, { onTestFinished }) => {
-    const page = await browser.newPage();
-    onTestFinished(() => page.close());
-    await page.goto(`${address}${path}.html`, { waitUntil: "networkidle" });
-    for (const width of [768, 820, 960, 1000, 1024]) {
-      await page.setViewportSize({ width, height: 1000 });
-      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
-    }
-  });
+  test.for(["operate/backups", "bench/index"])(
+    "no tablet scrolls sideways on %s",
+    async (path, { onTestFinished }) => {
+      const page = await browser.newPage();
+      onTestFinished(() => page.close());
+      await page.goto(`${address}${path}.html`, { waitUntil: "networkidle" });
+      for (const width of [768, 820, 960, 1000, 1024]) {
+        await page.setViewportSize({ width, height: 1000 });
+        expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
+      }
+    },
+  );
 
   test("the playground has the theme that was chosen in the manual", async ({ onTestFinished }) => {
     const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });

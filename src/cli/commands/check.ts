@@ -46,6 +46,7 @@ import {
   versionOption,
 } from "../compiler.ts";
 import { declaredClusters, selectByName } from "../selection.ts";
+import { forUsersSituation } from "../unbuilt.ts";
 import { asEdit, type FileWrite, writeAll } from "../write.ts";
 
 export const check: Command = {
@@ -378,7 +379,7 @@ async function finish(
     const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
     const style = styleOf(host, host.errors);
     const summary = summaryOf(tally, diagnostics, offer, failsForGap);
-    const shown = isPretty ? inFull : [];
+    const shown = isPretty ? forUsersSituation(host, inFull) : [];
     const advice = shown.length > 0 ? adviseProduction(call, outcome) : "";
     host.writeError(renderReport(shown, style, summary, fixStatus, short, advice));
   }

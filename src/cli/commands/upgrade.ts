@@ -289,7 +289,11 @@ function difference(before: string, after: string, file: string): string {
 
 function wantedVersion(text: string | undefined): string {
   const newest = lines.map((line) => line.newest).join(", ");
-  if (text === undefined) throw new UsageError("missing --to X.Y.Z", `For example: ${newest}.`);
+  if (text === undefined)
+    throw new UsageError(
+      "missing the version to upgrade to",
+      `Add --to X.Y.Z. The newest release of each minor version is ${newest}.`,
+    );
   const { kind, releases } = readVersion(text);
   const [release] = releases;
   if (kind === "version" && release !== undefined) return release;

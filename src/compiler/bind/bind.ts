@@ -15,7 +15,8 @@ import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
 import { matchForms, withoutNotInherited } from "./forms.ts";
-import { readGuess, withoutFutileFixes } from "./guesses/guess.ts";
+import { withExactFix } from "./guesses/exact-fix.ts";
+import { readGuess, withClosers, withoutFutileFixes } from "./guesses/guess.ts";
 import { withLastHelp } from "./guesses/last-help.ts";
 import type { Attempt } from "./guesses/report.ts";
 import { withWholeHelp } from "./guesses/whole-help.ts";
@@ -101,9 +102,11 @@ function reviewErrors(
   binder.guessesLeft -= 1;
 
   const bindPlainly = (cluster: ast.Cluster) => bindCluster(cluster, 0).diagnostics;
+  const span = withClosers(attempt.written.span);
+  const withFix = (error: Diagnostic) => withExactFix(error, span, attempt, bindPlainly);
   const guess = readGuess({ ...attempt, errors }, bindPlainly);
   if (guess !== undefined) {
-    diagnostics.splice(start, Infinity, withWholeHelp(guess.error, attempt));
+    diagnostics.splice(start, Infinity, withFix(withWholeHelp(guess.error, attempt)));
     return guess.keywords;
   }
 
@@ -115,6 +118,10 @@ function reviewErrors(
         withLastHelp(reviewed.get(error) ?? error, attempt),
         attempt,
       );
+
+  const [only, another] = diagnostics.slice(start);
+  if (only && !another && ownErrors.size === 1 && !only.fixes.some(({ safe }) => safe))
+    diagnostics[start] = withFix(only);
   return undefined;
 }
 

@@ -30,6 +30,7 @@ export const bindCodes = defineCodes({
     background: "milvusc can't guess a missing argument, and an extra one would have no effect.",
     messages: {
       missing: message`incomplete "${"name"}": expected ${"usages"}`,
+      incomplete: message`"${"name"}" is missing an argument`,
       address: message`"${"name"}" needs an address, and doesn't inherit one from a parent cluster`,
       surplus: message`unexpected argument "${"found"}": expected ${"usages"}`,
       guess: message`unexpected argument "${"found"}" for "${"name"}"`,
@@ -104,9 +105,7 @@ export const bindCodes = defineCodes({
     summary: "the Milvus version is not a known release",
     background:
       "The available roles, message queues, configuration keys and defaults all depend on the version.",
-    help:
-      "Use an exact version in the form X.Y.Z. If the cluster is already running, don't choose an older " +
-      "version than it has now.",
+    help: "Use an exact version in the form X.Y.Z.",
     messages: {
       prefix: message`the version must not start with "v"`,
       short: message`"${"found"}" is not a full version number`,

@@ -114,13 +114,19 @@ function isWord(value: ast.Value, word: string): boolean {
   return value.text.text === word && !value.text.quoted && value.members === undefined;
 }
 
-/** Describes the allowed arguments for an error message, such as "on or off". */
+/** Describes the allowed arguments for an error message, such as "`on` or `off`". */
 export function describeForms(entry: Entry): string {
   const texts = [...new Set(entry.forms.map(describeForm))];
   const withArguments = texts.filter((text) => text !== "");
 
   const hasBlockForm = texts.includes("") && entry.settings !== undefined;
-  return [...withArguments, ...(hasBlockForm ? ["a block { … }"] : [])].join(" or ");
+  return listChoices([...withArguments, ...(hasBlockForm ? ["{ … }"] : [])]);
+}
+
+/** Returns code as a choice: "`server`, `mutual` or `off`". */
+export function listChoices(texts: readonly string[]): string {
+  const spans = [...new Set(texts)].map((text) => `\`${text}\``);
+  return [spans.slice(0, -1).join(", "), spans.at(-1)].filter(Boolean).join(" or ");
 }
 
 /** Describes the allowed statements for an error message, such as "`network NAME internal` or `network NAME`". */
@@ -129,5 +135,5 @@ export function describeUsages(name: string, entry: Entry): string {
   const texts = entry.forms.map(describeForm).map((text) => `${name} ${text || block}`.trimEnd());
   // The last form is the plain one.
   if (texts.length > 6) return `\`${texts.at(-1)}\` (see \`milvusc explain\` for other forms)`;
-  return [...new Set(texts)].map((text) => `\`${text}\``).join(" or ");
+  return listChoices(texts);
 }

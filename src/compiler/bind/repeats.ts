@@ -1,5 +1,6 @@
 /** Merges the statements that one body repeats, so that advice can be pasted below what is already written. */
 
+import { atRisk } from "../../base/diagnostics/data-warnings.ts";
 import {
   argumentOf,
   type Body,
@@ -113,15 +114,16 @@ function reportConflict(report: BindReport, earlier: Bound, later: Bound): void 
   const label = "set again here";
 
   if (group === "dependency") {
-    const help =
-      "Remove one of them. If the cluster already has data, read `milvusc explain moving-data` first.";
+    const help = "Remove one of them.";
+    const dataWarning = atRisk("read `milvusc explain moving-data` first.");
     const nameStore = (store: Bound): string =>
       earlier.keyword === later.keyword
         ? productName(store)
         : `${store.keyword} ${productName(store)}`;
     const [first, second] = [nameStore(earlier), nameStore(later)];
     const params = { kind: kindNames[kind] ?? "message queue", first, second };
-    if (first !== second) report("duplicate-statement", "kind", { ...places, params, help });
+    if (first !== second)
+      report("duplicate-statement", "kind", { ...places, params, dataWarning, help });
     else
       report("duplicate-statement", "twice", { ...places, label, params: { name: first }, help });
   } else if (group === "expose")

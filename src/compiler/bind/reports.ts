@@ -13,13 +13,13 @@ import type * as ast from "../syntax/ast.ts";
 import { asciiOf } from "../syntax/full-width.ts";
 import { quoted } from "../syntax/tokens.ts";
 import type { BindReport } from "./diagnostics.ts";
-import { correctAddresses } from "./dictionary/addresses.ts";
+import { correctAddresses, exampleAddress } from "./dictionary/addresses.ts";
 import { adviseOnArguments } from "./dictionary/arguments.ts";
 import { ownValues } from "./dictionary/question.ts";
 import { zeroReplicas } from "./dictionary/topics/sizes.ts";
 import { shapes } from "./dictionary/topics/topic.ts";
 import { isName, types } from "./evaluate.ts";
-import { describeForms, describeUsages, type matchForms } from "./forms.ts";
+import { describeForms, describeUsages, listChoices, type matchForms } from "./forms.ts";
 import { literalKafkaUser } from "./hints.ts";
 
 /** The arguments and block of one statement, such as `minio(4) { … }` in `storage etcd, minio(4) { … }`. */
@@ -94,10 +94,32 @@ export function reportWrongValue(
   } else
     report("invalid-value", "wrong", {
       at,
-      params: { found: text, expected: argumentTypes[argument.type] },
-      ...adviseOnArguments(statement),
+      params: { found: text, expected: describeExpected(argument, statement) },
+      ...(adviseOnArguments(statement) ?? adviseOnValue(argument, text)),
       fixes,
     });
+}
+
+function describeExpected({ type }: Argument, statement: ast.Entry): string {
+  const example = type === "endpoint" && exampleAddress(ownValues(statement)[0] ?? "");
+  return example ? `a host and port such as "${example}"` : argumentTypes[type];
+}
+
+/** Returns the help for a mistake that an example of the statement wouldn't show. */
+function adviseOnValue({ type }: Argument, text: string): { readonly help: string } | undefined {
+  if (/port$/.test(type) && Number(/(?:^|:)(\d+)$/.exec(text)?.[1]) > 65535)
+    return { help: "Use a port from 1 to 65535." };
+
+  const [, server, bucket] = /^(https?:\/\/[^/@]+)\/([a-z\d][a-z\d.-]+)\/?$/.exec(text) ?? [];
+  const address = type === "endpoint" && server && correctAddresses(server, "s3");
+  if (address)
+    return {
+      help: `Use ${address} here, and put \`bucket ${quoted(bucket ?? "")}\` in the block.`,
+    };
+
+  const plain = text.toLowerCase().replace(/[^a-z\d]+/g, "-");
+  const isLabel = /lower-case/.test(argumentTypes[type]) && plain !== text && isName(plain);
+  return isLabel ? { help: `Use \`${plain}\`.` } : undefined;
 }
 
 /** Returns a space if a replacement would touch the previous word, as in `querynode(4)` → `querynode x4`. */
@@ -136,15 +158,17 @@ export function reportWrongArguments(
     const advice = adviseOnArguments(written);
     // `and` would only go on with a list that is complete.
     const isSurplus = match.words.join() === "and";
-    report("invalid-arguments", isSurplus ? "guess" : "word", {
+    // A long list of forms would only distract from the one that the help gives.
+    const isAnswered = advice !== undefined && entry.forms.length > 3;
+    report("invalid-arguments", isSurplus || isAnswered ? "guess" : "word", {
       at: value.span,
       params: {
         name,
         found,
         words:
-          match.index === 0 && entry.forms.length < 10
+          match.index === 0 && entry.forms.length < 5
             ? describeForms(entry)
-            : match.words.join(" or "),
+            : listChoices(match.words),
       },
       ...advice,
       fixes: advice ? [] : nearestFix(value.span, suggestWord(found, match.words)),

@@ -117,11 +117,13 @@ export function reportUnknownTarget(
   known: readonly string[],
 ): void {
   const near = own(otherTargets, text.toLowerCase()) ?? suggest(text, known)?.name;
+  const isSynonym = ["docker", "docker-compose", "kubernetes"].includes(text.toLowerCase());
   report("unknown-statement", "target", {
     at: span,
     params: { name: text },
     help: knownHere(known),
-    fixes: near === undefined ? [] : [writeFix(span, near, near === text.toLowerCase())],
+    fixes:
+      near === undefined ? [] : [writeFix(span, near, near === text.toLowerCase() || isSynonym)],
   });
 }
 

@@ -313,9 +313,16 @@ export function explained({ code, message, at }: YamlProblem): Diagnostic {
       });
   }
   // The parser quotes the file, and reports about other files repeat this message.
-  const [safe, help] = [hideSecrets(problem, [at.source]), pasteHelp(at)];
+  const [safe, help] = [hideSecrets(problem, [at.source]), pasteHelp(at) ?? adviseIndent(problem)];
   const params = {
     problem: help?.includes("no-break") ? `${safe}, near a no-break or full-width space` : safe,
   };
   return diagnosticOf(code, readCodes[code], "syntax", { at, params, help });
+}
+
+function adviseIndent(problem: string): string | undefined {
+  if (/^tabs /.test(problem)) return "Indent this line with spaces.";
+  return /same column/.test(problem)
+    ? "Indent this line exactly as far as the other keys of its block."
+    : undefined;
 }

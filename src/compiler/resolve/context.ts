@@ -107,6 +107,7 @@ function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluste
     report("invalid-version", kind, {
       at,
       params: { found },
+      ...(known.length === 0 && { help: `Use an exact version, such as \`${stableVersion}\`.` }),
       ...(isNewSeries && {
         help:
           "This release of milvusc doesn't know that minor version. Update milvusc, and then " +
@@ -121,7 +122,7 @@ function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluste
     report("invalid-version", "line", {
       at,
       params: { line: lineName(found), known: lines.map(({ name }) => name).join(", ") },
-      help: "Use one of the listed versions.",
+      help: `Use a release of one of these versions, such as ${stableVersion}.`,
     });
   else if (isNewerSeries(version))
     report("invalid-version", "newer", {
@@ -169,7 +170,11 @@ export function requireSetting(
     at: words,
     params: { name, setting },
     ...(missing && {
-      help: help ?? `Use \`${written} { ${setting} ${describeForm(form)} }\`.`,
+      help:
+        help ??
+        (settings.size > 0
+          ? `Add \`${setting} ${describeForm(form)}\` (${missing.summary}) to its block.`
+          : `Use \`${written} { ${setting} ${describeForm(form)} }\`.`),
     }),
   });
 }

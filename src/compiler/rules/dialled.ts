@@ -58,7 +58,7 @@ export interface Written {
   readonly port: number;
 }
 
-const usualPorts = { etcd: "2379", minio: "9000", pulsar: "6650", kafka: "9092" };
+export const usualPorts = { etcd: "2379", minio: "9000", pulsar: "6650", kafka: "9092" };
 
 /** The address of a store in Milvus' settings, whether or not it leads to a workload of the files. */
 export function writtenAddress(

@@ -33,6 +33,8 @@ export function namesOf(workloads: readonly Workload[]): string {
 }
 
 interface Lack {
+  /** Who gets the edit, as a help names them. */
+  readonly owners: string;
   readonly first: Workload;
   readonly at: Span;
   readonly component: string;
@@ -44,7 +46,8 @@ interface Lack {
 export function lackOf(workloads: readonly Workload[]): Lack | undefined {
   const first = workloads.find(({ product }) => product === "milvus") ?? workloads[0];
   const subject = `${namesOf(workloads)} ${workloads.length > 1 ? "have" : "has"}`;
-  return first && { first, at: first.at, component: first.component, params: { subject } };
+  const owners = workloads.length > 1 ? "each of them" : namesOf(workloads);
+  return first && { first, owners, at: first.at, component: first.component, params: { subject } };
 }
 
 /** On the host's network or in that of another container, `localhost` can be somebody else. */

@@ -1,9 +1,11 @@
 /** Reads the old and the new value of what changes in a component, such as `memory 8Gi -> 16Gi`. */
 
 import type { Span } from "../../base/text/source.ts";
+import { findKey } from "../../compiler/catalog/configuration.ts";
 import { isPublicField, isPublicSetting } from "../../compiler/catalog/public-values.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
+import { catalogVersion } from "../../compiler/read/cluster/cluster.ts";
 import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
 import { get } from "../../compiler/read/node.ts";
 import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.ts";
@@ -16,14 +18,18 @@ type Pair<T> = readonly [old: T, now: T];
 
 const longestValue = 60;
 
-/** Returns the values that may be printed, and that change alike in each replaced workload. Sizes come first. */
+/**
+ * Returns the values that may be printed, and that change alike in each replaced workload. Sizes come first.
+ * If the new side `isGenerated`, a variable of Milvus is named by its key, as a cluster file has it.
+ */
 export function listChangedValues(
   { replaced, after, what }: ComponentChange,
   views: Pair<View>,
+  isGenerated = false,
 ): readonly ChangedValue[] {
   const [first = [], ...others] = replaced.flatMap((old) => {
     const now = after.find(({ name }) => name === old.name);
-    return now === undefined ? [] : [valuesOfPair([old, now], views)];
+    return now === undefined ? [] : [valuesOfPair([old, now], views, isGenerated)];
   });
 
   return first
@@ -31,14 +37,22 @@ export function listChangedValues(
     .filter(({ text }) => others.every((values) => values.some((value) => value.text === text)));
 }
 
-function valuesOfPair(pair: Pair<Workload>, views: Pair<View>): readonly ChangedValue[] {
+function valuesOfPair(
+  pair: Pair<Workload>,
+  views: Pair<View>,
+  isGenerated: boolean,
+): readonly ChangedValue[] {
+  const nameOf = (variable: string): string =>
+    isGenerated && pair[1].product === "milvus"
+      ? (findKey(catalogVersion(views[1].milvus), variable)?.key.name ?? variable)
+      : variable;
   const known = [
     ...compareAmounts(pair, "cpu"),
     ...compareAmounts(pair, "memory"),
     ...compareImages(pair),
     ...compareSettings(pair, views),
     ...compareStopTimes(pair),
-    ...compareVariables(pair),
+    ...compareVariables(pair, nameOf),
   ];
   const labels = known.flatMap((value) => value.labels);
   const fields = compareFields(pair, views);
@@ -143,13 +157,16 @@ export function describeSetting(settings: Pair<Setting | undefined>): ChangedVal
 export const configurationLabels: readonly string[] = [fieldLabels.configuration, "USER_YAML"];
 
 /** A variable from a file is left out, because that file may be outside of Git. */
-function compareVariables([old, now]: Pair<Workload>): readonly ChangedValue[] {
+function compareVariables(
+  [old, now]: Pair<Workload>,
+  nameOf: (variable: string) => string,
+): readonly ChangedValue[] {
   return [...new Set([...old.variables.keys(), ...now.variables.keys()])].flatMap((name) => {
     const variables = [old.variables.get(name), now.variables.get(name)] as const;
     const values = mapPair(variables, (variable) => variable?.value);
     const isFromFile = variables.some((variable) => variable?.isShared);
     const texts = isFromFile ? undefined : printable(name, values);
-    if (texts) return describe(name, texts, [name], values[1]?.at);
+    if (texts) return describe(nameOf(name), texts, [name], values[1]?.at);
 
     const isEdited = !isFromFile && values[0]?.text !== values[1]?.text;
     return isEdited ? [{ text: name, labels: [name], at: values[1]?.at, isOnlyNamed: true }] : [];

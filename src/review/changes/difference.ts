@@ -35,7 +35,7 @@ import {
 import { stepsOfApply } from "./guards.ts";
 import { canApply } from "./installers.ts";
 import { findKeptNodes } from "./kept-nodes.ts";
-import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
+import { type Change, hintAtApply, isRefusedDowngrade, isUnaccepted, type Rank } from "./kind.ts";
 import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
@@ -230,7 +230,7 @@ async function compareCluster(
     withScriptedDisks(sides[1]),
     platform,
     [...harmlessReasons, ...findHarmlessScripts(...sides)],
-    listChangedValues,
+    (change, views) => listChangedValues(change, views, after.resolved !== undefined),
   );
   const applied = await judgeRelease([before, after], comparison, viewChanges);
   const risks =
@@ -288,6 +288,8 @@ async function compareCluster(
   // A procedure is offered only for emitted files in one output folder, because its commands rely on their names.
   if (!isBuiltOnBothSides || before.baseFolder?.given.folder !== undefined)
     return { ...difference, consents };
+  // A move to the older version's default stores is no way to downgrade.
+  if (difference.changes.some(isRefusedDowngrade)) return { ...difference, consents };
   if (!has(movedDataCodes))
     return {
       ...difference,

@@ -138,3 +138,7 @@ export function hasUnknownEffect({ code }: Change): boolean {
 export function isUnaccepted({ rank, allowed }: Change): boolean {
   return rank === "data" && allowed === undefined;
 }
+
+export function isRefusedDowngrade(change: Change): boolean {
+  return change.code === "older-milvus" && isUnaccepted(change);
+}

@@ -18,7 +18,14 @@ import { acceptanceOf, allowancesOf, componentsHoldingData } from "./allow.ts";
 import { changeCodes, shortHandoverCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
-import { type Change, hasUnknownEffect, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
+import {
+  type Change,
+  hasUnknownEffect,
+  hintAtApply,
+  isRefusedDowngrade,
+  isUnaccepted,
+  type Rank,
+} from "./kind.ts";
 import { hasOlderDefaults } from "./migrations/releases.ts";
 import { summarize } from "./summary.ts";
 
@@ -50,6 +57,7 @@ function diagnoseDifference(
   const program = after?.resolved;
   if (after === undefined || program === undefined) return [];
   const before = difference.before ?? withoutFiles(after);
+  const isDowngrade = changes.some(isRefusedDowngrade);
   const errors = changes.flatMap((change) => {
     if (change.stopsBuild) {
       for (const allowance of allowancesOf(change, program.deployment)) used.add(allowance);
@@ -58,6 +66,7 @@ function diagnoseDifference(
 
     const allowance = acceptanceOf(change, before, after)?.allowance;
     if (allowance !== undefined) used.add(allowance);
+    if (isDowngrade && followsFromVersion(change, program)) return [];
     return isUnaccepted(change) ? errorFor(change, program, allowance) : [];
   });
   if (errors.length > 0) return [...diagnostics, ...errors];
@@ -78,6 +87,14 @@ function diagnoseDifference(
     if (allowance !== undefined) used.add(allowance);
     return allowance === undefined;
   });
+}
+
+/** An older Milvus has another default queue and older images. The user wrote neither, and has one edit to undo. */
+function followsFromVersion({ code, causes }: Change, { origins }: Resolved): boolean {
+  return (
+    ["unreadable-store", "moved-queue"].includes(code) &&
+    causes.every((path) => origins.get(path)?.kind !== "written" || path[0] === "milvusVersion")
+  );
 }
 
 function errorFor(change: Change, program: Resolved, usedUp: Allowance | undefined): Diagnostic {

@@ -59,7 +59,7 @@ function sumUp({ workloads, place }: View): string {
   const components = running
     .filter((workload) => workload !== queue)
     .map((workload) => sizeOfWorkload(isCompose ? { ...workload, requests: {} } : workload));
-  return sizeLine(sizeOf({ components })) + (queue ? `, without ${queue.product}` : "");
+  return sizeLine(sizeOf({ components })) + (queue ? `, not counting ${queue.product}` : "");
 }
 
 function sizeOfWorkload({ count, limits, requests, mounts }: Workload): Sized {

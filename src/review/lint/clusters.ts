@@ -16,7 +16,7 @@ import { invalidField, unknownField } from "../../compiler/rules/keys/index.ts";
 import { createSpanReport, type Environment } from "../../compiler/rules/rule.ts";
 import { applyAllows } from "./allow.ts";
 import { contextOf } from "./context.ts";
-import { checkAsProgram } from "./program.ts";
+import { checkAsProgram, refusedValue } from "./program.ts";
 import { noteOf, type UnreadPart, unreadOf } from "./unread.ts";
 
 /** Each cluster means reading the files again. */
@@ -112,11 +112,15 @@ export function checkClusters(
       .filter((one) => isError(one) || (one.harm && !aboutDefaults.includes(one.code)))
       .map(({ primary }) => primary),
   );
+  // The compiler also refuses what follows from such a finding, but at other words.
+  const isExplained = log.diagnostics.some(
+    (one) => isError(one) || (one.code === "unknown-host" && one.variant === "off"),
+  );
+  const news = unread.filter(
+    ({ at, why }) => !reported.has(at) && !(isExplained && why === refusedValue),
+  );
   return applyAllows(
-    [
-      ...withoutDeadOpenings(log.diagnostics).map(withOddSpaceNamed),
-      ...noteOf(unread.filter(({ at }) => !reported.has(at))),
-    ],
+    [...withoutDeadOpenings(log.diagnostics).map(withOddSpaceNamed), ...noteOf(news)],
     first,
     plan.knownCodes,
   );

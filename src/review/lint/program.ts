@@ -148,7 +148,7 @@ function checkAs(context: LintContext, version: string): RuleResult {
     // The decompiler writes DEL for a line break. No rule is about such a long value.
     .filter(({ primary }) => !textOfSpan(primary).includes("\u007f"))
     .map(({ primary }) => ({
-      why: "milvusc can't interpret this value",
+      why: refusedValue,
       at: program.origin(primary),
     }));
   const open = openValues(view).map((value) => ({
@@ -165,6 +165,8 @@ function checkAs(context: LintContext, version: string): RuleResult {
     })),
   };
 }
+
+export const refusedValue = "milvusc can't interpret this value";
 
 function translated(
   diagnostic: Diagnostic,

@@ -84,7 +84,7 @@ describe("mapped data", () => {
   test.each([
     ["memory 48Gi; disk 200Gi", []],
     ["memory 8Gi", ["warning workload-exceeds-memory"]],
-    ["memory 48Gi; disk 50Gi", ["warning workload-exceeds-memory"]],
+    ["memory 48Gi; disk 50Gi", ["warning workload-exceeds-disk"]],
   ])("on four nodes with %s is no error in production", (sizes, expected) => {
     const { codes } = distributed(
       `environment production; ${mapped}; querynode x4 { ${sizes} }; storage minio { disk 2Ti }`,

@@ -25,3 +25,9 @@ export function correctAddresses(text: string, product: string): string | undefi
   });
   return addresses.includes(undefined) ? undefined : addresses.join(", ");
 }
+
+/** Returns an address to show as an example for this product. Undefined if the word is no product. */
+export function exampleAddress(product: string): string | undefined {
+  const port = own(usualPorts, product);
+  return port === undefined ? undefined : `${product}.example.com:${port}`;
+}

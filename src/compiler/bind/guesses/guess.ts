@@ -126,7 +126,7 @@ export function withoutFutileFixes(
 }
 
 /** The span of a statement ends before brackets that the parser has skipped. */
-function withClosers(span: Span): Span {
+export function withClosers(span: Span): Span {
   const rest = span.source.text.slice(span.end, span.end + longestGuess);
   return { ...span, end: span.end + (/^(?: *\([^()\n]*\)|\s*\])+/.exec(rest)?.[0].length ?? 0) };
 }

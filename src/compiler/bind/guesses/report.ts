@@ -1,5 +1,5 @@
 /** Words the error for a guess. */
-import { createReport, unsafeFix } from "../../../base/diagnostics/define.ts";
+import { createReport, diagnosticOf, unsafeFix } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
 import type * as ast from "../../syntax/ast.ts";
@@ -48,6 +48,12 @@ function chooseError(
     ({ keyword, first }) => keyword === first.text && first.span.start > span.start,
   );
   const isAboutArguments = original?.code === "invalid-arguments" && written.items.length === 1;
+  // The help gives the one form that the user needs, so the message doesn't list them all.
+  if (original && isAboutArguments && original.variant === "missing")
+    return diagnosticOf("invalid-arguments", bindCodes["invalid-arguments"], "incomplete", {
+      at: original.primary,
+      params: { name },
+    });
   if (
     original &&
     (lookUp(scope, name) === undefined || (isAboutArguments && keyword === undefined))

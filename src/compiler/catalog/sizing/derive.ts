@@ -149,7 +149,7 @@ function sizeStandalone({ workloads, load, buildBytes }: Demand, toolSize: RoleS
 
 /**
  * A standalone's disk is a claim with data, so no release of Milvus or milvusc, and no key, may change it. It can hold
- * all local files only for data that the tool cannot describe. Otherwise `workload-exceeds-memory` asks for more.
+ * all local files only for data that the tool cannot describe. Otherwise `workload-exceeds-disk` asks for more.
  */
 function withClaim(size: RoleSize, workloads: readonly Workload[]): RoleSize {
   if (workloads.every(isKnownToTool)) return size;

@@ -69,13 +69,18 @@ function settledAddress(context: Context, store: Store | undefined): Written | u
 }
 
 /** `http://minio:9000` */
-function reportUrl({ report }: Context, { text, at }: Written, objects: Store): void {
+function reportUrl({ view, report }: Context, { text, at }: Written, objects: Store): void {
   const bare = text.replace(/^\w+:\/\/|\/.*/g, "");
+  const tlsSwitch = view.chart
+    ? "`externalS3.useSSL: true`"
+    : view.target === "compose"
+      ? "MINIO_USE_SSL to true"
+      : "`minio.useSSL` to true";
   report("url", {
     at,
     component: objects.product,
     params: { text },
-    help: `Use \`${bare}\`.${text.startsWith("https") ? " To connect with TLS, turn on `minio.useSSL`." : ""}`,
+    help: `Use \`${bare}\`.${text.startsWith("https") ? ` To connect with TLS, also set ${tlsSwitch}.` : ""}`,
   });
 }
 

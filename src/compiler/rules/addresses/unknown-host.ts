@@ -1,9 +1,10 @@
+import type { Span } from "../../../base/text/source.ts";
 import { familyOf, isSameFamily, productOf } from "../../catalog/products.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { splitAddresses } from "../../read/cluster/dialled.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
 import { ofKind } from "../../read/kubernetes/objects.ts";
-import { textAt } from "../../read/node.ts";
+import { get, textAt } from "../../read/node.ts";
 import { currentText, resolvedOf } from "../../read/value.ts";
 import type { Store, View, Workload } from "../../read/view.ts";
 import { hostMachine } from "../applications/settings.ts";
@@ -83,9 +84,8 @@ export const unknownHost = defineFileRule({
         report("off", {
           ...place,
           params: { what },
-          help:
-            "Enable the bundled data store. To use your own, enable its section instead, such as " +
-            "`externalEtcd` or `externalS3`.",
+          why: "Milvus can't start without it.",
+          ...adviseOnSection(view, store),
         });
       else if (hosts.has(host) || !isShort || unread.some(({ hides }) => hides === "all")) continue;
       // In manifests, a name is wrong only if the files have the store under another one, or the whole namespace.
@@ -142,10 +142,29 @@ export const unknownHost = defineFileRule({
           report("awaited", {
             at,
             params: { name, workload },
+            why: "Unless another file adds this service, Compose will refuse to start the project.",
             help: didYouMean(workload, [...names]) ?? "Add the service, or correct the name.",
           });
   },
 });
+
+const chartSections = {
+  metadata: ["etcd", "externalEtcd"],
+  objects: ["minio", "externalS3"],
+} as const;
+
+/** Returns the switch in the Helm values that turns the store off, and how to give Milvus one. */
+function adviseOnSection(view: View, { kind, product }: Store): { at?: Span; help: string } {
+  const ofQueue = product === "kafka" ? ["kafka", "externalKafka"] : ["pulsarv3", "externalPulsar"];
+  const [bundled = "", external] = kind === "queue" ? ofQueue : chartSections[kind];
+  const at = get(view.root, bundled, "enabled")?.keyAt;
+  return {
+    ...(at && { at }),
+    help:
+      `Set \`${bundled}.enabled: true\`. To use one that already runs, set \`${external}.enabled: true\` ` +
+      "instead, and give its address there.",
+  };
+}
 
 /** Whether the files create the namespace in which Milvus looks for this host. */
 function isNewNamespace(view: View, { node }: Workload, host: string): boolean {

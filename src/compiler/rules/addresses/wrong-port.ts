@@ -22,7 +22,7 @@ export const wrongPort = defineFileRule({
   severity: "warning",
   harm: "start",
   summary: "a connection uses a port that the server doesn't listen on",
-  why: "The connection will be refused. If it's Milvus's connection to a data store, Milvus will exit.",
+  why: "Connections to that port will be refused.",
   help: "Use the port that the server listens on inside its container.",
   source: "milvus-io/milvus#43240, #45688",
   messages: {

@@ -89,7 +89,7 @@ function keyOf(name: string, version: string | undefined): string | undefined {
 /** The help for a variable of Milvus that stands for another key. */
 export function renaming(meant: string): Pick<IgnoredVariable, "help" | "dataWarning"> {
   return {
-    help: `Remove the variable, or rename it to ${environmentName(meant)}.`,
+    help: `Rename it to ${environmentName(meant)}, or remove it.`,
     dataWarning: choosesDataPlace(meant) ? dataWarnings.takesEffect : undefined,
   };
 }

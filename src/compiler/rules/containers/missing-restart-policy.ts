@@ -18,6 +18,7 @@ export const missingRestartPolicy = defineFileRule({
     const lack = lackOf(
       servers.filter(({ restart, product }) => currentText(restart) === "no" && product !== "attu"),
     );
-    if (lack) report("missing", lack);
+    if (lack)
+      report("missing", { ...lack, help: `Add \`restart: unless-stopped\` to ${lack.owners}.` });
   },
 });

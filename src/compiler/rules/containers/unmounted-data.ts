@@ -3,6 +3,7 @@
  * (`Disk`), and the mount that holds each folder. A disk of the kind `none` has no lasting mount.
  */
 
+import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isLasting } from "../../read/cluster/disks.ts";
 import { isWithin, placeOf } from "../../read/paths.ts";
@@ -40,12 +41,11 @@ export const unmountedData = defineFileRule({
   severity: "warning",
   harm: "data",
   summary: "a data store keeps its data outside any volume",
-  why:
-    "The data will be lost when the container is removed, for example by " +
-    "`docker compose down` or when the pod is replaced.",
-  help: "Copy the data out of the running container, and then mount a volume at that path.",
-  dataWarning:
-    "Make sure that the existing data is in the new location before you start the container again.",
+  why: "The data will be lost when the container is removed or replaced.",
+  help: "Mount a volume at that path.",
+  dataWarning: atRisk(
+    "copy it out of the running container first, and put it in the new location before you restart.",
+  ),
   source: "docs.docker.com/engine/storage",
   messages,
   examples: {
@@ -70,7 +70,8 @@ function reportTemporaryFolders({ report }: Context, stores: readonly Store[]): 
       at: source.at,
       params: { name, folder },
       why: "Most systems empty that folder on reboot, or delete its older files.",
-      help: "Stop the container, move the folder to a permanent location, and mount it from there.",
+      help: "Mount a permanent folder instead.",
+      dataWarning: atRisk("stop the container, and move that folder to the new location first."),
     });
   }
 }
@@ -95,7 +96,11 @@ function reportLostData(context: Context, server: Workload, stores: readonly Sto
     at: first.disk.source.at ?? server.at,
     component: server.component,
     params: { name: server.name, what },
-    help: `First copy the data out of the running container. Then ${[...remedies].join(", and ")}.`,
+    why:
+      context.view.target === "compose"
+        ? "The data will be lost when the container is removed, for example by `docker compose down`."
+        : "The data will be lost whenever the pod is replaced.",
+    help: `For "${server.name}", ${[...remedies].join(", and ")}.`,
     severity: context.environment === "production" && isCertain ? "error" : undefined,
   });
 }
@@ -138,7 +143,7 @@ function hidesNoMount({ hides, cause }: Unread): boolean {
   return hides === "settings" || cause?.kind === "script" || cause?.subject === "build";
 }
 
-/** The part of the help that follows "Then". */
+/** The part of the help that follows the server's name. */
 function remedyFor(
   { spell, view }: LintContext,
   server: Workload,

@@ -1,6 +1,6 @@
 import { chartNamed } from "../../catalog/charts/index.ts";
 import { normalizeKey } from "../../catalog/configuration.ts";
-import { productOf } from "../../catalog/products.ts";
+import { familyOf, productOf } from "../../catalog/products.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { peerName } from "../../model/replication.ts";
@@ -8,7 +8,7 @@ import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { get, type YamlNode } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Store, View, Workload } from "../../read/view.ts";
-import { type Dialled, dialledHosts } from "../dialled.ts";
+import { type Dialled, dialledHosts, usualPorts } from "../dialled.ts";
 import { within } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { namesOf, sharesLoopback } from "../view-queries.ts";
@@ -17,6 +17,7 @@ import type { LintContext, SpanReport } from "../yaml.ts";
 const messages = {
   own: message`the address "${"address"}" points to Milvus's own container, not to the external service`,
   dialled: message`Milvus tries to reach ${"what"} at ${"host"}, but that address points to its own container`,
+  unset: message`"${"name"}" has no address for ${"what"}, so Milvus will look for it in its own container`,
   disabled: message`no ${"what"} is enabled, but Milvus needs one`,
   role: message`only some roles have the address of ${"what"}, and the others will look for it in their own container`,
 };
@@ -35,14 +36,19 @@ export const loopbackExternal = defineRule({
     wrong: 'external kafka "localhost:9092"',
     right: 'external kafka "host.docker.internal:9092"',
   },
-  check({ deployment, written, report }) {
+  check({ deployment, targets, written, report }) {
+    const isOnDocker = targets.every((target) => target === "compose");
     for (const { name, addresses } of deployment.externals) {
       const own = addresses.find(({ host }) => isOwnHost(host));
       // `invalid-standby` reports the address of the other site.
       if (own === undefined || name === peerName) continue;
       const address = `${own.host}:${own.port}`;
       const at = ["externals", name] as const;
-      report("own", { at: within(written(at), address) ?? at, params: { address } });
+      report("own", {
+        at: within(written(at), address) ?? at,
+        params: { address },
+        ...(isOnDocker && { help: adviseHost(own.port) }),
+      });
     }
   },
   yaml: {
@@ -68,7 +74,14 @@ function reportOwnHost(context: Context, { role, store, address, host, what }: D
     // `helm --set` or a second values file may complete it, and another address may answer.
     severity: role.isInstalled || store.addresses.length > 1 ? "warning" : undefined,
   } as const;
-  if (address?.at) report("dialled", { ...finding, params: { what, host } });
+  const neighbour = addressInFiles(view, store);
+  if (address?.at)
+    report("dialled", {
+      ...finding,
+      params: { what, host },
+      why: "Nothing answers at that address, so Milvus won't start.",
+      help: neighbour && `Use the name of the service instead: \`${neighbour}\`.`,
+    });
   else if (view.chart && store.kind === "queue")
     report("disabled", {
       ...finding,
@@ -78,12 +91,33 @@ function reportOwnHost(context: Context, { role, store, address, host, what }: D
       help: adviseQueue(view),
     });
   else {
-    const where = roles.length > 1 ? " of every role" : "";
+    const owner = roles.length > 1 ? "every role" : `"${role.name}"`;
+    const value = neighbour ? `\`${neighbour}\`` : `the host and port of ${what}`;
     const help = view.chart
       ? `Set \`${store.kind === "metadata" ? "externalEtcd.endpoints" : "externalS3.host"}\`.`
-      : `Set ${variableOf(store)} in \`${spell("variables", role)}\`${where}.`;
-    report("dialled", { ...finding, params: { what, host }, help });
+      : `In \`${spell("variables", role)}\` of ${owner}, set ${variableOf(store)} to ${value}.`;
+    const why =
+      "Milvus's default address is localhost. Nothing answers there, so Milvus won't start.";
+    report("unset", { ...finding, params: { name: role.name, what }, why, help });
   }
+}
+
+function adviseHost(port: number): string {
+  return (
+    `If the service runs on the Docker host, use "host.docker.internal:${port}". Otherwise, use the name or ` +
+    "address of its host."
+  );
+}
+
+/** Returns the address of a Compose service that runs this store, but that Milvus doesn't connect to. */
+function addressInFiles(
+  { target, neighbours }: View,
+  { kind, product }: Store,
+): string | undefined {
+  const family = kind === "objects" ? "minio" : product;
+  const host = neighbours.find((one) => familyOf(one.product) === family)?.hosts[0];
+  const port = usualPorts[family as keyof typeof usualPorts];
+  return target === "compose" && host && port ? `${host}:${port}` : undefined;
 }
 
 function pulsarSectionOf({ chart }: View): string {

@@ -75,7 +75,10 @@ const expected: Readonly<Record<string, readonly [name: string, help: string]>> 
   integer: ["a whole number", "Use digits, without quotes or a unit."],
   number: ["a number", "Use digits, without quotes or a unit."],
   boolean: ["true or false", "Use `true` or `false`, without quotes."],
-  quantity: ["a quantity", "Use a size such as `8Gi`, or a number of cores such as `2` or `500m`."],
+  quantity: [
+    "a number with a Kubernetes unit",
+    "Write sizes as `8Gi` or `512Mi`, without a `B`, and cores as `2` or `500m`.",
+  ],
   base64: ["Base64", "Encode the value in Base64, or move it to `stringData`."],
 };
 

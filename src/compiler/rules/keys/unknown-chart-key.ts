@@ -47,7 +47,7 @@ export const unknownChartKey = defineFileRule({
           at,
           params: { key, running: describeRunning(view, view.chart.text) },
           help:
-            "Remove this key, and set the version in `image.all.tag` (or with `milvus` in a cluster file). Use the " +
+            "Remove this key, and set the version in `image.all.tag`. Use the " +
             "version that is running now, because an older one may not be able to read the data.",
         });
         continue;

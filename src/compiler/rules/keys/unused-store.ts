@@ -16,7 +16,7 @@ export const unusedStore = defineFileRule({
   messages: {
     address: message`"${"key"}" has no effect, because Milvus uses ${"used"}`,
     awaited: message`Milvus waits for ${"name"} to start, but uses ${"used"} instead`,
-    unused: message`the Helm chart deploys ${"name"}, but Milvus uses ${"used"} instead`,
+    unused: message`the Helm chart deploys ${"name"} unless it's turned off, but Milvus uses ${"used"} instead`,
     newer: message`Helm chart ${"since"} and later deploy ${"name"} regardless of this section, but Milvus uses
       ${"used"} instead`,
   },

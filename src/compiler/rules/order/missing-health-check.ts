@@ -25,7 +25,10 @@ export const missingHealthCheck = defineFileRule({
     );
     if (lack === undefined) return;
     const field = spell("health", lack.first);
-    const help = `Set \`${field}\` to check /healthz on port 9091, and allow 90 seconds for startup.`;
+    const check = podOf(lack.first)
+      ? "{ httpGet: { path: /healthz, port: 9091 } }"
+      : '{ test: [CMD, curl, -f, "http://localhost:9091/healthz"], start_period: 90s }';
+    const help = `Add \`${field}: ${check}\` to ${lack.owners}.`;
     report(podOf(lack.first) ? "unready" : "missing", { ...lack, help });
   },
 });

@@ -1,8 +1,6 @@
-import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import {
   deploymentLoadOf,
-  diskOfNode,
   loadedCopies,
   memoryOfNode,
   nodesFor,
@@ -10,37 +8,26 @@ import {
   roomForCopy,
   searchersOf,
 } from "../../catalog/sizing/copies.ts";
-import { diskFor } from "../../catalog/sizing/derive.ts";
 import { describeData, formatGib } from "../../catalog/sizing/footprint.ts";
-import { isOnDisk } from "../../catalog/sizing/indexes.ts";
-import {
-  cachedShare,
-  type Load,
-  loaderLimits,
-  memoryFor,
-  roomOfNode,
-} from "../../catalog/sizing/load.ts";
+import { cachedShare, type Load, memoryFor, roomOfNode } from "../../catalog/sizing/load.ts";
 import { type Sizing, sizeWorkloads } from "../../catalog/sizing/roles.ts";
 import { workloadsOf } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { type FixMaker, fixAt, replicasText, write } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
-import { formatAmount, inGroup, isKubernetes, sizePath } from "../queries.ts";
+import { formatAmount, sizePath } from "../queries.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { memoryWhenIdle } from "./insufficient-memory.ts";
-import { diskFixes } from "./shared-size.ts";
 
 const messages = {
   memory: message`${"role"} has ${"total"} of memory ${"scope"}, but ${"because"}`,
-  disk: message`${"role"} has ${"total"} of disk space ${"scope"}, but the index needs ${"needed"}`,
-  mapped: message`${"role"} has ${"total"} of disk space ${"scope"}, but the memory-mapped data needs ${"needed"}`,
 };
 
 export const workloadExceedsMemory = defineRule({
   code: "workload-exceeds-memory",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the query nodes or the standalone instance are too small for the workload",
+  summary: "the query nodes or the standalone instance have too little memory for the workload",
   why: "Milvus will refuse to load a collection that doesn't fit, or its query nodes will be killed.",
   help:
     "Raise `memory`, which is the amount for each replica, or add replicas, or use a smaller index type. " +
@@ -60,7 +47,6 @@ export const workloadExceedsMemory = defineRule({
     // `workload-exceeds-standalone` reports workloads that are too large for any standalone.
     if (deployment.mode === "standalone" && needs.scale.standalone === "is-too-small") return;
     checkMemory(context, needs);
-    checkDisk(context, needs);
   },
   yaml: {
     via: "never",
@@ -69,12 +55,12 @@ export const workloadExceedsMemory = defineRule({
 });
 
 /** All sizes are those of one copy. */
-interface Needs extends Sizing {
+export interface Needs extends Sizing {
   readonly load: Load;
   readonly copies: number;
 }
 
-function needsOf(deployment: Deployment): Needs | undefined {
+export function needsOf(deployment: Deployment): Needs | undefined {
   const [sizing, load] = [sizingOf(deployment), deploymentLoadOf(deployment)];
   return sizing && load && { ...sizing, load, copies: loadedCopies(keyValuesOf(deployment)) };
 }
@@ -92,7 +78,10 @@ type Context = DeploymentContext<typeof messages>;
 
 const see = [{ at: ["workload"] as const, message: "for this workload" }];
 
-function roomParams({ component: { name, count }, otherBytes, bytes }: Room, { copies }: Needs) {
+export function roomParams(
+  { component: { name, count }, otherBytes, bytes }: Room,
+  { copies }: Needs,
+) {
   const role = count > 1 ? `${name} x${count}` : name;
   return {
     role: otherBytes > 0 ? `${role} together with the other groups` : role,
@@ -102,7 +91,10 @@ function roomParams({ component: { name, count }, otherBytes, bytes }: Room, { c
 }
 
 /** Returns what all nodes have together. If that holds the data, a client can still load a single copy. */
-function totalOf(deployment: Deployment, bytesOfNode: (component: Component) => number): number {
+export function totalOf(
+  deployment: Deployment,
+  bytesOfNode: (component: Component) => number,
+): number {
   return searchersOf(deployment).reduce(
     (sum, { component }) => sum + component.count * bytesOfNode(component),
     0,
@@ -155,52 +147,6 @@ function describeCause({ component }: Room, load: Load): string {
   if (roomOfNode(load, memoryOfNode(component)) === 0)
     return `, because each node must fit two copies of a ${formatGib(load.segmentBytes)} segment`;
   return load.cacheBytes > 0 ? " with mmap" : "";
-}
-
-function checkDisk(context: Context, needs: Needs): void {
-  const { deployment, report } = context;
-  const { footprint, load } = needs;
-  const room = roomForCopy(deployment, (component) => limitOfFiles(context, component));
-  const neededBytes = load.diskBytes / loaderLimits.disk;
-  if (room === undefined || room.bytes >= neededBytes) return;
-
-  const { component } = room;
-  const larger = diskFor((load.diskBytes - room.otherBytes * loaderLimits.disk) / room.nodes);
-  const setting = inGroup(
-    component.resourceGroup,
-    `${component.role} { disk ${larger / 2 ** 30}Gi }`,
-  );
-  const isRefusedByTool =
-    totalOf(deployment, diskOfNode) < Math.min(footprint.diskBytes, neededBytes);
-  const hasDiskIndex = workloadsOf(deployment).some(isOnDisk);
-
-  report(hasDiskIndex ? "disk" : "mapped", {
-    at: ["components", component.group, "volumes"],
-    component: component.name,
-    params: { ...roomParams(room, needs), needed: formatAmount(neededBytes) },
-    see,
-    fixes: diskFixes(context, component, larger),
-    ...(!isRefusedByTool && { severity: "warning" }),
-    why: hasDiskIndex
-      ? "Milvus downloads the index to this disk, and can't load a collection that doesn't fit."
-      : "Milvus keeps memory-mapped files, such as raw vectors, on this disk. Loads and searches " +
-        "fail when it's full.",
-    ...(component.role === "standalone"
-      ? advising`Set ${toWrite(setting)}. For a running cluster, see \`milvusc explain disks\`.`
-      : advising`Set ${toWrite(setting)}, which is the size for each replica, or add replicas.`),
-  });
-}
-
-/** The manifests limit the folder of a node without a disk. On Compose, a standalone's volume has no limit. */
-function limitOfFiles({ targets, written }: Context, component: Component): number {
-  const { role, group, volumes, confinement } = component;
-  const folder = confinement.writable?.find(({ sizeVariable }) => sizeVariable !== undefined);
-  if (folder && volumes.length === 0 && targets.includes("k8s")) return folder.sizeBytes;
-
-  const hasClaims = targets.length === 0 || targets.some(isKubernetes);
-  const isUnlimited =
-    role === "standalone" && !hasClaims && !written(["components", group, "volumes"]);
-  return isUnlimited ? Number.POSITIVE_INFINITY : diskOfNode(component);
 }
 
 /** Whether the component holds collections, and a copy has too little memory for the workload. */

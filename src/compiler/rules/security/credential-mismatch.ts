@@ -136,8 +136,8 @@ export const credentialMismatch = defineRule({
         help: [ours, theirs].some((one) => currentText(one).endsWith("\n"))
           ? "The value in the Secret ends with a line break. Encode it again " +
             "with `echo -n`, which leaves the line break out."
-          : `Give Milvus the object store's credentials by setting ${variables} ` +
-            `in \`${context.spell("variables", role)}\`.`,
+          : `In \`${context.spell("variables", role)}\` of "${role.name}", set ${variables} to the ` +
+            `${listed(shown.map((one) => one.side))} of "${server.name}".`,
       });
     },
   },

@@ -168,8 +168,9 @@ export const missingAuthorization = defineRule({
       const [wayIn, ...furtherWays] = unguarded.length > 0 ? doorsIn(context) : [];
       if (wayIn === undefined) return;
 
+      const section = context.spell("config");
       const help =
-        `Set \`${switchKey}\` to true, and change the root password. See ` +
+        `Set \`${switchKey}\` to true${section ? ` in \`${section}\`` : ""}, and change the root password. See ` +
         `\`milvusc explain passwords\`.${bypassAdvice(version)}`;
       const see = furtherWays.map(({ at }) => ({ span: at, message: "also exposed here" }));
       report("outside", {

@@ -44,7 +44,7 @@ export const regionMismatch = defineRule({
             "EC2 instance, or us-east-1, and Milvus panics if that's wrong.",
           help:
             "Use the endpoint for the bucket's region, such as " +
-            "s3.us-east-1.amazonaws.com, and set the same region.",
+            "s3.us-east-1.amazonaws.com, and set `region` to match.",
         });
 
       const { name: cloud, region: found } = cloudAt(host) ?? {};

@@ -1,5 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
-import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
 import { findUnsafeLogStore, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
@@ -17,7 +17,7 @@ export const missingStoreChoice = defineRule({
   summary: "a replicated object store has no safe default for the message queue, `sync` or `heal`",
   why:
     "Woodpecker, the default queue in Milvus 2.6 and later, loses rows when the object store's replicas restart " +
-    "one at a time. milvusc can't choose for you, because the cluster may already be running with Woodpecker.",
+    "one at a time.",
   help: "For a new cluster, use Kafka or Pulsar. For a running cluster, add the settings that it runs with.",
   source: "milvusc explain unsafe-woodpecker-store",
   messages: {
@@ -47,10 +47,11 @@ export const missingStoreChoice = defineRule({
       report("queue", {
         at,
         params: { store },
-        ...advising`For a new cluster, add ${toWrite(`storage ${replicatedQueueFor(targets)}`)}. For a running
-          cluster, keep Woodpecker: run \`milvusc build --fix\` over its existing output, which adds the statements
-          for that.`,
-        dataWarning: dataWarnings.otherQueue,
+        ...advising`Add ${toWrite(`storage ${replicatedQueueFor(targets)}`)}.`,
+        dataWarning: atRisk(
+          "keep Woodpecker instead, because another queue wouldn't have its newest rows. To do that, run " +
+            "`milvusc build --fix` over the existing output.",
+        ),
         fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets)]),
       });
     } else if (missing.length > 0) {

@@ -8,6 +8,7 @@ import {
 } from "../../catalog/stores/woodpecker-log.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import type { Dependency, Deployment } from "../../model/schema.ts";
+import type { View } from "../../read/view.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
@@ -83,10 +84,17 @@ export const unsafeWoodpeckerStore = defineRule({
         at: queue?.at ?? store.at ?? view.root.at,
         component: product,
         params: { product, members },
+        ...(view.chart && { help: `${adviseChart(view)} ${maintenance}` }),
       });
     },
   },
 });
+
+function adviseChart({ mode }: View): string {
+  return mode === "standalone"
+    ? "Use another message queue by setting `standalone.messageQueue: rocksmq`, or run one replica with `minio.mode: standalone`."
+    : "Use Pulsar as the message queue by setting `woodpecker.enabled: false` and `pulsarv3.enabled: true`.";
+}
 
 /**
  * Returns the replicated object store that holds Woodpecker's log, unless the cluster can't start at all.

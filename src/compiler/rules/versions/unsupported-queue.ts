@@ -24,7 +24,7 @@ export const unsupportedQueue = defineRule({
   severity: "error",
   summary: "the message queue doesn't work with this Milvus version or mode",
   why: "Milvus will panic at startup.",
-  help: "Switch to one of the supported message queues listed above.",
+  help: "Switch to one of those message queues.",
   dataWarning: dataWarnings.otherQueue,
   source:
     "milvus-io/milvus internal/util/dependency/factory.go @2.4.0, " +
@@ -59,7 +59,7 @@ export const unsupportedQueue = defineRule({
     via: "program",
     harm: "start",
     needs: ["version", "settings"],
-    help: "Switch to one of the supported message queues listed above.",
+    help: "Switch to one of those message queues.",
     examples: {
       wrong: { standalone: "MQ_TYPE: natsmq" },
       right: { standalone: "MQ_TYPE: woodpecker" },

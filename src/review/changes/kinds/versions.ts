@@ -67,9 +67,18 @@ function requiredStepBetween(old: string, now: string): string | undefined {
   return least === undefined || isAtLeast(old, least) ? undefined : least;
 }
 
-const upgradeHelp =
-  "Upgrade in several steps. If you run `milvusc apply --upgrade copy`, it will stop and print the edit to make " +
-  "first. See `milvusc explain upgrades`.";
+/** Returns the releases to run one after the other: the newest of each minor version on the way, and then the goal. */
+function describeUpgradePath(old: string, now: string): string {
+  const stops: string[] = [];
+  for (let least = requiredStepBetween(old, now); least; least = requiredStepBetween(old, least))
+    stops.unshift(lineNamed(lineName(least))?.newest ?? least);
+
+  const [first, ...later] = [...stops, now].map((version) => `\`milvus ${version}\``);
+  return (
+    `Set ${first}, and run \`milvusc apply --upgrade copy\`. Then do the same with ` +
+    `${later.join(", and then with ")}. See \`milvusc explain upgrades\`.`
+  );
+}
 
 function chooseUpgradeHelp({ after }: Comparison, ofApply: string): string {
   return canApply(after)
@@ -169,7 +178,7 @@ const skippedVersion = defineChange({
       return (
         least !== undefined && {
           message,
-          helpForProgram: chooseUpgradeHelp(comparison, upgradeHelp),
+          helpForProgram: chooseUpgradeHelp(comparison, describeUpgradePath(old, now)),
         }
       );
     }),
@@ -348,7 +357,7 @@ const skippedMerge = defineChange({
       return {
         subjects: partsNamed(...namesOf(roles)),
         message,
-        helpForProgram: chooseUpgradeHelp(comparison, upgradeHelp),
+        helpForProgram: chooseUpgradeHelp(comparison, describeUpgradePath(old, now)),
       };
     });
   },

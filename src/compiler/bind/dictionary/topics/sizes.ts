@@ -87,17 +87,24 @@ function inBinaryUnit(size: string): string {
   return size.replace(/(?<=\d)([kmgt])i?b?\b/gi, (_, unit: string) => `${unit.toUpperCase()}i`);
 }
 
-function answerCount({ word, values, component = "querynode", block }: Clause): Answer | undefined {
+function answerCount({ word, values, block, client, ...clause }: Clause): Answer | undefined {
+  const { component = "querynode" } = clause;
   const [least, most] = values.join(" ").match(/\d+/g) ?? [];
   const isRange = /^m|^auto|^hpa/.test(word);
   if (least === undefined || (isRange && most === undefined) || block[0]?.startsWith("group"))
     return undefined;
 
   if (Number(least) === 0) return { paths: [], notes: [zeroReplicas] };
+  if (clause.component === undefined && client === "standalone")
+    return { paths: [], notes: [oneStandalone] };
   if (!isStore(component) && !roleNames.includes(component))
     return { paths: [block], notes: ["This component always has one replica."] };
   return { paths: [writeCount(component, most ? `${least}..${most}` : least)], notes: [] };
 }
+
+const oneStandalone =
+  "A standalone cluster runs one Milvus process. For more, change `standalone` to `distributed` after the " +
+  "cluster's name, and give each role its count, as in `querynode x3`.";
 
 export const zeroReplicas =
   "The minimum is 1, because Milvus needs all of its components. To stop a cluster, see `milvusc explain stopping`.";
