@@ -34,6 +34,7 @@ test.each([
   ["chooses a role", "distributed", "replicas 3"],
   ["applies to every role", "distributed", "memory 8GB"],
   ["adds a target", "standalone", "namespace milvus"],
+  ["opens a way in", "distributed", 'target k8s { source-ranges "10.0.0.0/8" }'],
   ["omits a value", "distributed", "survive 1 node"],
   ["repeats a statement", "standalone", 'image "milvusdb/milvus:v2.5.27"'],
   ["would delete a comment", "standalone", "port /* for the shop */ 19530"],

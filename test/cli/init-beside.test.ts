@@ -1,6 +1,5 @@
 /** `init` and `build` in the folder of an application. */
 import { expect, test } from "vitest";
-import { nameCaveat } from "../../src/compiler/project/names.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const plain = "name: shop\nservices:\n  web:\n    image: shop:1\n";
@@ -44,7 +43,7 @@ test("a file without a name gets none, so that each checkout keeps its volumes",
     files: { "compose.yaml": plain.replace("name: shop", "") },
   });
   expect(errors).toContain("compose.yaml:\n  include: [milvus/compose.yaml]");
-  expect(errors).toContain(nameCaveat);
+  expect(errors).not.toContain("name:");
 });
 
 test("beside a Milvus, init leads to import, and keeps away from its project", async () => {

@@ -63,8 +63,8 @@ test("a written disk for AISAQ is judged by the default index", async () => {
     const body = `workload { vectors 50M; dim 768; index aisaq }; querynode x2 { disk ${disk} }`;
     return milvusc(["check", "a.mvs", "--target", "k8s"], { files: { "a.mvs": program(body) } });
   };
-  expect((await checked("200Gi")).errors).not.toContain("workload-exceeds-memory");
+  expect((await checked("200Gi")).errors).not.toContain("workload-exceeds-disk");
   expect(
-    (await checked("100Gi")).errors.match(/^.*\[workload-exceeds-memory\].*/gm),
+    (await checked("100Gi")).errors.match(/^.*\[workload-exceeds-disk\].*/gm),
   ).toMatchSnapshot();
 });

@@ -167,7 +167,7 @@ test("--script writes the script, and replaces no other file", async () => {
   ]);
   const own = { "a.mvs": one, "old/upgrade.sh": "echo mine\n" };
   expect(await milvusc(planned, { files: own })).toMatchObject({ exit: 1, files: own });
-  expect((await milvusc(words, { files: own })).errors).toContain("missing --to");
+  expect((await milvusc(words, { files: own })).errors).toContain("missing the version");
 });
 
 test.each(["compose", "k8s", "helm", "operator"])(

@@ -133,7 +133,7 @@ test.each([
 ])("%s", (body, statement) => {
   const { help, fixes } = answerTo(body);
   expect(help).toContain(`\`${statement}\``);
-  expect(fixes).toEqual([]);
+  expect(fixes.filter(({ writes }) => writes !== statement)).toEqual([]);
   // The others are keys of other tools, or have a gap.
   if (!/^[^…]+ [^…]+$/.test(statement)) return;
   const blocks = ["@", "proxy { @ }", "target k8s { @ }", "target compose { @ }"];

@@ -26,7 +26,8 @@ const pairs = [
 test.each(pairs)("%s means %s", (guess, statement) => {
   const errors = findErrors(guess);
   expect(errors.map(({ help }) => help)).toEqual([expect.stringContaining(`\`${statement}\``)]);
-  expect(errors[0].fixes.filter(({ safe }) => safe)).toEqual([]);
+  // `--fix` writes nothing but the statement of the help.
+  expect(errors[0].fixes.filter(({ safe, writes }) => safe && writes !== statement)).toEqual([]);
 });
 
 test("each whole answer compiles", () => {

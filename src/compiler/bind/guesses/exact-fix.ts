@@ -9,6 +9,9 @@ import type { Attempt } from "./report.ts";
 import { type BindPlainly, isFixable } from "./trial.ts";
 import { splitWords } from "./words.ts";
 
+/** These let further clients or connections through, so only the user may write them. */
+const wordsOfAccess = ["service", "ingress", "gateway", "clients", "egress", "members", "allow"];
+
 /** Returns the error with a safe fix for the statement at `span`, or else unchanged. */
 export function withExactFix(
   error: Diagnostic,
@@ -62,7 +65,10 @@ function hasSameValues(statement: string, guess: Span, { client }: StatementCont
 
   // A standalone cluster has only one role to choose from.
   const isChoice = (word: string): boolean =>
-    word === "roles" ? client !== "standalone" : word !== "standalone" && roleNames.includes(word);
+    wordsOfAccess.includes(word) ||
+    (word === "roles"
+      ? client !== "standalone"
+      : word !== "standalone" && roleNames.includes(word));
   const isValue = (word: string): boolean => !/^[a-z][a-zA-Z.-]*$/.test(word) || isChoice(word);
   const isSwitchedOn = (word: string): boolean => /^(?:true|on|enabled)$/.test(word);
   return (

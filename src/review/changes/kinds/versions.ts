@@ -357,7 +357,11 @@ const skippedMerge = defineChange({
       return {
         subjects: partsNamed(...namesOf(roles)),
         message,
-        helpForProgram: chooseUpgradeHelp(comparison, describeUpgradePath(old, now)),
+        helpForProgram: chooseUpgradeHelp(
+          comparison,
+          `Keep \`milvus ${old}\`, replace the separate coordinators with \`mixcoord\`, and apply that. Then set ` +
+            `\`milvus ${now}\`, and run \`milvusc apply --upgrade copy\`. See \`milvusc explain upgrades\`.`,
+        ),
       };
     });
   },
