@@ -67,6 +67,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   compose: ["docker", "docker-compose"],
   "--out": ["--output", "--output-dir", "--outdir"],
   "--yes": ["--auto-approve", "-auto-approve"],
+  "--check": ["--dry-run"],
   "--tail": ["-n", "--lines"],
   "--as": ["--env", "--environment"],
 };

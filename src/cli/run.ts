@@ -128,6 +128,10 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   check: ["lint", "validate"],
   apply: ["deploy", "install", "up", "start", "run"],
   fmt: ["format"],
+  init: ["create", "new"],
+  status: ["ps"],
+  destroy: ["delete", "remove", "rm", "uninstall"],
+  "--version": ["version"],
 };
 
 /** Commands that people know from other tools, and how to do the same here. */

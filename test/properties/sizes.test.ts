@@ -9,6 +9,7 @@ import { workloadsOf } from "../../src/compiler/model/queries.ts";
 import {
   oversizedSegment,
   unsupportedWorkload,
+  workloadExceedsDisk,
   workloadExceedsMemory,
 } from "../../src/compiler/rules/resources/index.ts";
 import { patience, runs } from "../generator/runs.ts";
@@ -88,7 +89,12 @@ test(
   "the derived sizes pass `check` for memory and local disks on each target",
   patience,
   async () => {
-    const rules = [workloadExceedsMemory, oversizedSegment, unsupportedWorkload];
+    const rules = [
+      workloadExceedsMemory,
+      workloadExceedsDisk,
+      oversizedSegment,
+      unsupportedWorkload,
+    ];
     const target = fc.constantFrom("k8s", "compose", "helm", "operator");
     const property = fc.property(cluster, target, (drawn, name) => {
       const text = programOf(drawn).replace(/>$/, `; target ${name} { } >`);
@@ -102,13 +108,17 @@ test(
         drawn.version < "2.6";
       const isAboutClaim = ({ code, params, variant, severity, fixes }) =>
         keepsClaim &&
-        code === "workload-exceeds-memory" &&
+        code === "workload-exceeds-disk" &&
         ["disk", "mapped"].includes(variant) &&
         params.role === "standalone" &&
         severity === "warning" &&
         fixes.length === 1;
+      // The disks of the data stores have a test of their own.
       const findings = diagnostics.filter(
-        (finding) => rules.some(({ code }) => code === finding.code) && !isAboutClaim(finding),
+        (finding) =>
+          rules.some(({ code }) => code === finding.code) &&
+          finding.variant !== "small" &&
+          !isAboutClaim(finding),
       );
       expect(described({ diagnostics: findings }), text).toBe("");
     });

@@ -31,7 +31,7 @@ export const bindCodes = defineCodes({
     messages: {
       missing: message`incomplete "${"name"}": expected ${"usages"}`,
       incomplete: message`"${"name"}" is missing an argument`,
-      address: message`"${"name"}" needs an address, and doesn't inherit one from a parent cluster`,
+      address: message`"${"name"}" is missing its address`,
       surplus: message`unexpected argument "${"found"}": expected ${"usages"}`,
       guess: message`unexpected argument "${"found"}" for "${"name"}"`,
       word: message`expected ${"words"}, found "${"found"}"`,

@@ -85,6 +85,12 @@ export function reportWrongValue(
     report("invalid-value", "count", { at, params: { count: meant.slice(1) }, fixes });
   else if (argument.type === "replicas" && /^x0(?:\.\.\d+)?$/.test(text))
     report("invalid-value", "zero", { at, params: { name }, help: zeroReplicas });
+  else if (argument.type === "product" && value.members?.text === "0")
+    report("invalid-value", "zero", {
+      at,
+      params: { name: text },
+      help: "Use at least 1, or remove it from `storage`.",
+    });
   else if (argument.type === "name" && text !== text.toLowerCase())
     reportUpperCase(report, value.text);
   else if (value.members !== undefined && type.read(text, value) !== undefined) {
@@ -147,7 +153,9 @@ export function reportWrongArguments(
     report("invalid-arguments", "missing", {
       at: joinSpans(written.name.span, last),
       params: { name, usages },
-      ...(adviseOnArguments(written) ?? { help: exampleOf(entry) ?? describeArguments(entry) }),
+      ...(adviseOnArguments(written) ?? {
+        help: adviseReason(entry, group) ?? exampleOf(entry) ?? describeArguments(entry),
+      }),
     });
     return;
   }
@@ -207,6 +215,11 @@ export function reportWrongArguments(
     ...(adviseOnArguments(written) ?? { help: surplusHelp(name, entry, group) }),
     fixes: outside?.fixes ?? [],
   });
+}
+
+function adviseReason(entry: Entry, { values: [code, more] }: Group): string | undefined {
+  if (entry !== statements.allow || code === undefined || more !== undefined) return undefined;
+  return `Add your reason in quotes: \`allow ${code.text.text} "REASON"\`.`;
 }
 
 function suggestWord(found: string, words: readonly string[]): Suggestion | undefined {

@@ -107,7 +107,7 @@ function readExpose(
   if (meant !== undefined) {
     const help =
       meant === "client"
-        ? "The Milvus port is called `client`. Without `tls`, it serves both gRPC and REST."
+        ? "Use `client` instead, which is the name of Milvus's port. Without `tls`, it serves both gRPC and REST."
         : `Include the component in the endpoint's name: \`${meant}\`.`;
     context.report("unknown-component", "unknown", {
       at,

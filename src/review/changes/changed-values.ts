@@ -3,6 +3,7 @@
 import type { Span } from "../../base/text/source.ts";
 import { findKey } from "../../compiler/catalog/configuration.ts";
 import { isPublicField, isPublicSetting } from "../../compiler/catalog/public-values.ts";
+import { checkPrefix } from "../../compiler/model/data-check.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
 import { catalogVersion } from "../../compiler/read/cluster/cluster.ts";
@@ -32,9 +33,28 @@ export function listChangedValues(
     return now === undefined ? [] : [valuesOfPair([old, now], views, isGenerated)];
   });
 
-  return first
+  const shared = first
     .filter(({ labels }) => labels.some((label) => what.includes(label)))
     .filter(({ text }) => others.every((values) => values.some((value) => value.text === text)));
+  return isGenerated ? withoutMechanics(shared, what) : shared;
+}
+
+/** What milvusc generates to deliver a setting. */
+function isMechanics(label: string): boolean {
+  return (
+    ["command", "configs", "NO_PROXY", "no_proxy"].includes(label) || label.startsWith(checkPrefix)
+  );
+}
+
+/** Lets the first value stand for the mechanics too, because the user wrote only that value. */
+function withoutMechanics(
+  values: readonly ChangedValue[],
+  what: readonly string[],
+): readonly ChangedValue[] {
+  const own = values.filter(({ labels }) => !labels.every(isMechanics));
+  const [first, ...others] = own;
+  if (first === undefined || first.isOnlyNamed) return values;
+  return [{ ...first, labels: [...first.labels, ...what.filter(isMechanics)] }, ...others];
 }
 
 function valuesOfPair(
@@ -169,7 +189,9 @@ function compareVariables(
     if (texts) return describe(nameOf(name), texts, [name], values[1]?.at);
 
     const isEdited = !isFromFile && values[0]?.text !== values[1]?.text;
-    return isEdited ? [{ text: name, labels: [name], at: values[1]?.at, isOnlyNamed: true }] : [];
+    return isEdited
+      ? [{ text: nameOf(name), labels: [name], at: values[1]?.at, isOnlyNamed: true }]
+      : [];
   });
 }
 

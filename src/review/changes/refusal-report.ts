@@ -92,9 +92,10 @@ async function refuse(change: Change, difference: Difference): Promise<Change> {
 }
 
 function explainAllow({ code, stopsBuild }: Change, allow: string, target: string): string {
-  const commands = stopsBuild ? "`milvusc build` and `milvusc diff`" : "`milvusc diff`";
-  if (code !== "missing-secret")
-    return `If you keep this change, also add ${allow}, or ${commands} will keep refusing it.`;
+  const result = stopsBuild
+    ? "`milvusc build` will keep refusing it"
+    : "`milvusc diff --fail-on` will keep failing on it";
+  if (code !== "missing-secret") return `If you keep this change, also add ${allow}, or ${result}.`;
 
   return isKubernetes(target)
     ? `\`milvusc diff\` doesn't check the running cluster, so confirm that you've done this by adding ${allow}.`

@@ -93,7 +93,10 @@ function diagnoseDifference(
 function followsFromVersion({ code, causes }: Change, { origins }: Resolved): boolean {
   return (
     ["unreadable-store", "moved-queue"].includes(code) &&
-    causes.every((path) => origins.get(path)?.kind !== "written" || path[0] === "milvusVersion")
+    causes.every(
+      (path) =>
+        origins.get(path)?.kind !== "written" || ["milvusVersion", "mode"].includes(path[0]),
+    )
   );
 }
 

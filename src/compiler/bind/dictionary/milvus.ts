@@ -15,8 +15,8 @@ export const milvusTerms: readonly Term[] = [
     write: "monitor { from NAMESPACE; label KEY VALUE }",
     convert: monitorSettings,
     note:
-      "This generates PodMonitors and alerts. In its block, `from` is the namespace that Prometheus runs in, " +
-      "and `label` is the label that Prometheus selects them by.",
+      "On Compose, this adds Prometheus and Grafana. On Kubernetes, it generates PodMonitors and alerts: in its " +
+      "block, `from` is the namespace that Prometheus runs in, and `label` is the label that it selects them by.",
     alternative: chartMonitor,
   },
   { words: "| uid gid user-id non-root", note: userIdNote },

@@ -194,8 +194,8 @@ export const workloadTerms: readonly Term[] = [
     words: "| name",
     in: "role storage target service ingress",
     note:
-      "milvusc names objects after their components, prefixed with the `release` name on Helm. To add a host " +
-      "name, use `alias`.",
+      "To name the deployment, use `project NAME` in `target compose`, or `release NAME` in `target helm`. To " +
+      "give a component another host name, use `alias` in its block.",
   },
   { words: "| restartPolicy", note: "Remove this setting. Kubernetes always restarts these pods." },
 ];

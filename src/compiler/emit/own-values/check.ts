@@ -140,7 +140,7 @@ function checkLeaf(leaf: Leaf, context: Context): void {
     const keep = value
       ? ` To use the override instead, add \`omit ${quoted(ours)} ${value}\`.`
       : "";
-    report("own-value-conflict", "both", {
+    report("own-value-conflict", see.length > 0 ? "both" : "generated", {
       at: placeOf(taken),
       see,
       params: {

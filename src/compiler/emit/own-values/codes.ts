@@ -18,6 +18,7 @@ export const ownValueCodes = defineCodes({
     why: "One value would hide the other, so changing the hidden one would have no effect.",
     messages: {
       both: message`this override sets ${"key"}, but the cluster file already sets ${"ours"} to ${"value"}`,
+      generated: message`this override sets ${"key"}, but milvusc already sets ${"ours"} to ${"value"}`,
       given: message`${"key"} is set here, but the \`passwords\` file replaces it`,
       reserved: message`${"key"} can't be overridden, because milvusc needs to know the names of the Kubernetes
         objects`,

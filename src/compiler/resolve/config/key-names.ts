@@ -3,6 +3,7 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { nearestFix } from "../../../base/diagnostics/define.ts";
 import { resembling, type Suggestion, suggest } from "../../../base/diagnostics/suggest.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { type Span, spanInFile } from "../../../base/text/source.ts";
 import type { Bound } from "../../bind/bound.ts";
 import { describeKeysWith } from "../../bind/dictionary/milvus-keys.ts";
@@ -125,7 +126,7 @@ function unknownKeyHelp(
   hint: string | undefined,
 ): string {
   const names = listSeriesWith(written);
-  if (names.length > 0) return `This key only exists in Milvus ${names.join(", ")}.`;
+  if (names.length > 0) return `Remove this key, which only exists in Milvus ${listed(names)}.`;
   if (similar !== undefined) return `Use \`${similar}\` instead.`;
   return (
     hint ??

@@ -71,6 +71,9 @@ export const missingRole = defineFileRule({
         at: first.at,
         params: { milvus: `Milvus ${version ?? ""}`.trim(), role },
         severity: isWholeCluster ? "warning" : "note",
+        help: first.isInstalled
+          ? "Enable that role, and give it at least one replica."
+          : `Add a container with the command \`milvus run ${role}\`.`,
       });
   },
 });

@@ -35,9 +35,7 @@ export const failingHealthCheck = defineFileRule({
   severity: "warning",
   harm: "start",
   summary: "a health check can never succeed",
-  why:
-    "The container will never be marked healthy, so services that depend on it won't " +
-    "start. Kubernetes will restart it or send it no traffic.",
+  why: "The container will never be marked healthy, so nothing that waits for it will start.",
   help: "Correct the health check.",
   source:
     "etcd-io/etcd Dockerfile-release; minio/minio#18389; " +
@@ -73,7 +71,8 @@ export const failingHealthCheck = defineFileRule({
           at: server.at,
           component,
           params: { waiter: waiter.name, name },
-          help,
+          why: `Compose will refuse to start "${waiter.name}".`,
+          help: `Give "${name}" a \`healthcheck\` with ${workingCheckFor(server) ?? "a check that its image can run"}.`,
           severity: isMain ? "error" : "warning",
         });
       const open = listeningOf(context, server);
@@ -84,6 +83,9 @@ export const failingHealthCheck = defineFileRule({
           at,
           component,
           help,
+          ...(podOf(server) && {
+            why: "Kubernetes will keep restarting the container, or will send it no traffic.",
+          }),
           ...(!waiter && !podOf(server) && { harm: "none" as const }),
         };
         const program = programs.find((one) => origin && lacksProgram(currentText(image), one));

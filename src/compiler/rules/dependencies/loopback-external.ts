@@ -5,7 +5,7 @@ import { lineOf } from "../../catalog/version.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { peerName } from "../../model/replication.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
-import { get, type YamlNode } from "../../read/node.ts";
+import { flagAt, get, type YamlNode } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Store, View, Workload } from "../../read/view.ts";
 import { type Dialled, dialledHosts, usualPorts } from "../dialled.ts";
@@ -80,7 +80,18 @@ function reportOwnHost(context: Context, { role, store, address, host, what }: D
       ...finding,
       params: { what, host },
       why: "Nothing answers at that address, so Milvus won't start.",
-      help: neighbour && `Use the name of the service instead: \`${neighbour}\`.`,
+      help: neighbour
+        ? `Use the name of the service instead: \`${neighbour}\`.`
+        : view.chart && store.kind === "metadata"
+          ? "Set `externalEtcd.endpoints` to the hosts and ports of your etcd. The chart's default is localhost."
+          : undefined,
+    });
+  else if (flagAt(view.root, "externalKafka", "enabled") && store.kind === "queue")
+    report("unset", {
+      ...finding,
+      at: get(view.root, "externalKafka")?.keyAt ?? role.at,
+      params: { name: role.name, what: "Kafka" },
+      help: "Set `externalKafka.brokerList` to the hosts and ports of your Kafka brokers.",
     });
   else if (view.chart && store.kind === "queue")
     report("disabled", {

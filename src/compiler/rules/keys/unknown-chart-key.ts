@@ -57,7 +57,7 @@ export const unknownChartKey = defineFileRule({
         why: !view.chart && path[0] === "storage" ? mayBeSilo : undefined,
         at,
         params: { key, known: known ?? "" },
-        help: meant ? `Did you mean \`${meant}\`?` : generalHelp,
+        help: meant ? `Did you mean \`${meant}\`?` : (adviseSection(view, key) ?? generalHelp),
         dataWarning: meant && isDataField(meant) ? dataWarnings.takesEffect : undefined,
       });
     }
@@ -70,4 +70,13 @@ function describeRunning({ milvus }: View, chartVersion: string): string {
   const chart = chartNamed(chartVersion);
   const release = String(chart.defaultOf("image", "all", "tag")).replace(/^v/, "");
   return `its default, which is Milvus ${release} in chart ${chart.keysOf}`;
+}
+
+/** Returns the help for a top-level key that other charts or Milvus's own configuration have. */
+function adviseSection({ chart }: View, key: string): string | undefined {
+  if (chart === undefined) return undefined;
+  if (key === "replicaCount") return "Each role has its own count, such as `queryNode.replicas`.";
+  return ["common", "quotaAndLimits", "dataCoord", "queryCoord", "rootCoord"].includes(key)
+    ? 'This is a section of milvus.yaml. Move it into the text of `extraConfigFiles."user.yaml"`.'
+    : undefined;
 }

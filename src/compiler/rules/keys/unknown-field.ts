@@ -23,7 +23,7 @@ export const unknownField = defineFileRule({
   harm: "start",
   isLocal: true,
   summary: "a Compose file, Kubernetes object or Milvus resource has a field that doesn't exist",
-  why: "Compose and `kubectl apply` will reject the file. Other tools silently drop the field.",
+  why: "`kubectl apply` will reject the file, and other tools silently drop the field.",
   help: "Remove the field, or fix its name or indentation.",
   source: "the schemas of Docker Compose and of the API server; milvus-io/milvus#44457",
   messages: {
@@ -64,6 +64,7 @@ export const unknownField = defineFileRule({
       report(mayBeNew ? "newer" : "unknown", {
         at: node.keyAt ?? node.at,
         params: { tool: part.tool, key },
+        ...(part.tool === "Compose" && { why: "Compose will reject the file." }),
         help: help ?? (mayBeNew ? newerHelp(part.tool) : undefined),
         dataWarning:
           meant && isDataField(`${parent.key}.${meant}`) ? dataWarnings.takesEffect : undefined,

@@ -40,7 +40,7 @@ export const insufficientMemory = defineRule({
         at: sizePath(component, "memory"),
         params: {
           role: nameOf(component.name),
-          limit: formatAmount(limit),
+          limit: limit < 2 ** 20 ? "less than 1Mi" : formatAmount(limit),
           least: formatAmount(least),
         },
         fixes: [write(`memory ${formatAmount(smallestRoleSizes(role as RoleName).memoryBytes)}`)],

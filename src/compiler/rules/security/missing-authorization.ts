@@ -1,5 +1,6 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Span } from "../../../base/text/source.ts";
+import { environmentName } from "../../catalog/configuration.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { AdvisoryId } from "../../catalog/lines.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
@@ -159,8 +160,8 @@ export const missingAuthorization = defineRule({
         );
         if (port === undefined) continue;
         const help =
-          `Put \`127.0.0.1:\` before the host port, or turn on authentication by setting \`${switchKey}\` to ` +
-          `true for "${role.name}". See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
+          `Put \`127.0.0.1:\` before the host port, or turn on authentication by giving "${role.name}" the ` +
+          `variable ${environmentName(switchKey)}=true. See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
         const see = others.map(({ at }) => ({ span: at, message: "also published here" }));
         report("open", { at: port.at, see, component: role.component, severity: "warning", help });
       }

@@ -59,7 +59,7 @@ export const invalidErasureSet = defineRule({
       at: ["dependencies", "objects"],
       component: name,
       params: { count, product: name },
-      help: `Use ${better.join(" or ")} replicas.`,
+      help: `Use ${better.join(" or ")} replicas${isFew ? ", or only 1 if you don't need it to survive a failure" : ""}.`,
       ...(!isUneven && { severity: "warning", why: whySmall }),
       // The suggested member counts are even, so they divide into erasure sets of equal size.
       fixes: better.map((number) => write(`${name}(${number})`)),

@@ -71,7 +71,7 @@ export const unsupportedRole = defineRule({
     harm: "start",
     needs: ["version"],
     isTolerated: true,
-    help: "Remove the role, or use the role that replaces it.",
+    help: "Remove this role's section or service. If another role does its work, move its settings there.",
     examples: {
       wrong: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: true }"),
       right: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: false }"),
