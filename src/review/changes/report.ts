@@ -95,7 +95,7 @@ function followsFromVersion({ code, causes }: Change, { origins }: Resolved): bo
     ["unreadable-store", "moved-queue"].includes(code) &&
     causes.every(
       (path) =>
-        origins.get(path)?.kind !== "written" || ["milvusVersion", "mode"].includes(path[0]),
+        origins.get(path)?.kind !== "written" || ["milvusVersion", "mode"].includes(path[0] ?? ""),
     )
   );
 }
