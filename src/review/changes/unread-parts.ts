@@ -89,9 +89,10 @@ function inputsOfUnreadParts(
     const inputs = {
       // A variable in the command may get another value on the machine that runs it.
       command:
-        (!one.command.some(isSymbolic) && startOf(one)) || one.command.map(writtenAndResolved),
+        (!one.command.some(isSymbolic) && startOf(one)) ||
+        withoutInit(one.command).map(writtenAndResolved),
       variables: Object.fromEntries(variables),
-      mounts: one.mounts
+      mounts: sortedMounts(one)
         .filter(({ isReadOnly, kind }) => kind === "file" || !isReadOnly)
         .filter(({ path }) => !(path.endsWith(".sh") && startOf(one)))
         .map(({ path, source, subPath, backing }) => [
@@ -118,6 +119,18 @@ function inputsOfUnreadParts(
     files: named.flatMap((path) => [path, `${path}/Dockerfile`].map(read)),
     builds: builds.map(({ written }) => readBuild(written, read)),
   };
+}
+
+/** The order in which a service lists its mounts has no effect. */
+function sortedMounts({ mounts }: Workload): Workload["mounts"] {
+  return mounts.toSorted((one, other) => (one.path < other.path ? -1 : 1));
+}
+
+/** An init process only passes signals on to the program after it. */
+function withoutInit(command: readonly Value[]): readonly Value[] {
+  const [program = "", separator] = command.map(currentText);
+  const isInit = /(?:^|\/)(?:tini|dumb-init)$/.test(program) && separator === "--";
+  return isInit ? command.slice(2) : command;
 }
 
 /** Returns the instructions that build a service's image. The other stages of its Dockerfile don't reach it. */
@@ -214,9 +227,9 @@ function mountedFiles(
   view: View,
   read: ViewWithFiles["read"],
 ): readonly unknown[] {
-  const { mounts, command } = server;
-  const paths = command.flatMap((word) => currentText(word).match(/\/[\w./-]+/g) ?? []);
-  return [...mounts.map(({ path }) => path), ...paths].map((path) =>
+  const words = withoutInit(server.command);
+  const paths = words.flatMap((word) => currentText(word).match(/\/[\w./-]+/g) ?? []);
+  return [...sortedMounts(server).map(({ path }) => path), ...paths].map((path) =>
     mountedFile(server, path, view, read),
   );
 }

@@ -76,6 +76,23 @@ describe("the image of Milvus comes from a required variable, and its command fr
   });
 });
 
+describe("Milvus has a start script", () => {
+  const [data, script] = ['"./milvus:/var/lib/milvus"', '"./start.sh:/start.sh"'];
+  const files = {
+    "compose.yaml": compose
+      .replace("command: [milvus, run, standalone]", "entrypoint: [/tini, --, sh, /start.sh]")
+      .replace(data, `${data}, ${script}`),
+    "start.sh": "./prepare\nexec milvus run standalone\n",
+  };
+  const edit = (from: string, to: string): Edits => ({ "compose.yaml": [from, to] });
+
+  expectCases(files, [
+    ["its mounts change places", edit(`${data}, ${script}`, `${script}, ${data}`), "passes"],
+    ["it loses its init process", edit("/tini, --, ", ""), "passes"],
+    ["its script gets an argument", edit("/start.sh]", "/start.sh, new]"), "unknown-data"],
+  ]);
+});
+
 describe("etcd has a script that can't be read, and the env_file is missing", () => {
   const start = "mc mb local/icons &\nexec minio server /data\n";
   const files = {
