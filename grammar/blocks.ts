@@ -115,10 +115,10 @@ export const targetBlocks = {
         },
       ),
       "data-check-script": entry(
-        "where `build --out` writes the script for the startup data check: in data-check.yaml, in a mounted " +
-          "data-check.sh, or in compose.yaml",
+        "where `build --out` writes the startup data check and the other long scripts: in data-check.yaml, or in " +
+          "compose.yaml. With `file`, the data check is a mounted data-check.sh, and the others are in compose.yaml",
         "extends | file | inline",
-        { default: "`inline`" },
+        { default: "`extends`" },
       ),
       "quick-start": entry(
         "runs health checks every 250ms during startup and every 30s afterwards, and shortens leader election " +

@@ -51,6 +51,14 @@ export const statements = {
     "development | test | production",
     { default: "`development`", example: "environment production" },
   ),
+  tuning: entry(
+    "`small` makes a small cluster start faster and use less CPU. It has 2 message channels instead of 16, so a " +
+      "collection can have at most 2 shards. Query nodes get their segments sooner after a restart, and health " +
+      "checks run more often. Your own `config` and `healthcheck` take precedence. Choose it before the first " +
+      "start, because Milvus can add channels later, but can't remove them",
+    "small | off",
+    { default: "`off`", example: "tuning small" },
+  ),
   survive: entry(
     "the failure that writes and searches must survive: one process, or one of COUNT hosts or zones (3 by default)",
     "process | host of COUNT:positive | host | zone of COUNT:positive | zone | off",

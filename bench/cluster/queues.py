@@ -10,8 +10,8 @@ EDITS = {
     "woodpecker": {"^>": "  config { woodpecker.logstore.segmentSyncPolicy.maxInterval 200ms }\n>"},
     "init": {},
     # Only the version, the port and the output folder remain.
-    "one-line": {r"^  (storage|config|healthcheck) .*\n": ""},
-    "local": {"etcd, minio$": "etcd, local"},
+    "one-line": {r"^  (storage|tuning) .*\n": ""},
+    "local": {"etcd, minio": "etcd, local"},
     "rocksmq": edits_for_queue("rocksmq"),
     "kafka": edits_for_queue("kafka"),
     "pulsar": edits_for_queue("pulsar"),

@@ -41,12 +41,10 @@ function goalLines(mode: Mode, target: string): string {
 }
 
 const taintLines = `
-
     // When spreading the data stores across nodes, ignore tainted nodes that their pods can't run on.
     tainted-nodes skip`;
 
 const pulsarLines = `
-
     // Limit the memory of the proxy and recovery pods that the Pulsar chart adds.
     pulsar-limits on`;
 
@@ -63,10 +61,10 @@ export function productionStarter(mode: Mode, target: string, targetBlock: strin
   expose client 127.0.0.1:19530\n\n`
     : "";
 
-  return `// Milvus for production, in ${mode === "standalone" ? "one process" : "several processes"}.
-// milvusc check    finds problems in this file
-// milvusc apply    starts the cluster, or updates it after you edit this file
-// milvusc doctor   checks whether the running cluster is healthy
+  const processes = mode === "standalone" ? "one process" : "several processes";
+  const crontab =
+    "  // target compose { scheduler crontab } // Also copy the line from install-milvus.txt.\n";
+  return `// Milvus for production, in ${processes}. Run \`milvusc apply\` to start or update it.
 cluster prod ${mode} <
   milvus ${stableVersion}
   environment production
@@ -77,19 +75,16 @@ ${roleLines(mode, target)}
 
 ${storeLines(mode, target)}
 
-  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}.
-  // It also shows how to read the root password.
+  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and shows where root's is.
   authorization on { root generated secret milvus-root }
 
 ${expose}${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) : targetBlock}
 
-  // To use one of the following options, remove the \`//\` before it.
-  // Turn on TLS for clients, with your own certificate:
+  // To use an option, remove the \`//\` before it:
   // tls server { certificate secret milvus-tls }
-  // Make a backup every night${isCompose ? ", with the crontab line that is then at the top of compose.yaml" : ""}:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
-${isCompose ? "  // target compose { scheduler crontab }\n" : ""}\
-  // Use your own object store instead of \`storage minio\`:
+${isCompose ? crontab : ""}\
+  // Your own object store, instead of \`storage minio\`:
   // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }
 >
 `;
@@ -109,7 +104,6 @@ function storeLines(mode: Mode, target: string): string {
 
   return `  // Choose the data stores and their replica counts now. Changing them later requires a data migration.
 ${queueLines(mode, target, spread)}
-  // MinIO stores the data, and etcd stores the metadata.
   storage ${etcd} { ${metadata.join("; ")} }
   storage ${minio} ${objectsBlock(target, objects)}`;
 }
@@ -119,8 +113,7 @@ function objectsBlock(target: string, settings: readonly string[]): string {
 }
 
 function queueLines(mode: Mode, target: string, spread: readonly string[]): string {
-  if (mode === "standalone")
-    return "  // Woodpecker is the message queue built into Milvus.\n  storage woodpecker";
+  if (mode === "standalone") return "  storage woodpecker // The message queue built into Milvus";
 
   const queue = replicatedQueueFor([target]);
   const settings = ["cpu 1", "memory 4Gi", ...spread];

@@ -4,27 +4,10 @@
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
 import { productionStarter, siloBlock } from "./production-starter.ts";
-import {
-  fewChannels,
-  quickHealthCheck,
-  quickProbes,
-  quickSearches,
-  quickStart,
-} from "./starter-tuning.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
 type Mode = (typeof starterModes)[number];
-
-/** The lines of a starter that depend on its target. */
-interface TargetLines {
-  /** What `build` writes. */
-  readonly files: string;
-  readonly storage: string;
-  readonly expose: readonly string[];
-  readonly target: string;
-  readonly authentication: string;
-}
 
 /** Where the Compose files go, and the lines that fit them to an application. */
 export interface ComposePlace {
@@ -36,27 +19,25 @@ export interface ComposePlace {
 
 const modeLines = {
   standalone: {
-    title: "// Milvus in one process, with etcd and MinIO.",
+    processes: "one process",
     roles: "",
-    sizes: `  // Set the CPU and memory for Milvus:
-  // standalone { cpu 2; memory 2Gi..4Gi }`,
+    sizes: "standalone { cpu 2; memory 2Gi..4Gi }",
   },
   distributed: {
-    title: "// Milvus in several processes, small enough for one host.",
-    roles: `  // Two query nodes. The other roles have one replica each.
-  querynode x2
-
-`,
-    sizes: `  // Run two proxies, and set the CPU and memory for each:
-  // proxy x2 { cpu 1; memory 1Gi..2Gi }`,
+    processes: "several processes",
+    roles: "  querynode x2\n",
+    sizes: "proxy x2 { cpu 1; memory 1Gi..2Gi }",
   },
 } as const;
 
-/** The operator cannot deploy Attu. */
-const webUi = `  // Add Attu, the web UI:
-  // attu
-  // expose attu 127.0.0.1:3000
-`;
+const tuning = `\
+  // Starts faster and uses less CPU, but allows only 2 shards per collection.
+  tuning small`;
+
+/** Whether the starter is the temporary Milvus of docs/deploy/integration-tests.md. */
+export function isForIntegrationTests(mode: Mode, target: string, environment?: string): boolean {
+  return mode === "standalone" && target === "compose" && environment === "test";
+}
 
 /** `project` is a name that Compose accepts. */
 export function starter(
@@ -67,101 +48,100 @@ export function starter(
   place: ComposePlace = { out: ".", statements: [], settings: [] },
   hasOldEngine = false,
 ): string {
-  const { title, roles, sizes } = modeLines[mode];
-  const isQuick = target === "compose" && environment !== "production" && !hasOldEngine;
-  const lines =
-    target === "compose" ? composeLines(project, place, isQuick) : kubernetesLines(target, project);
-  if (environment === "production") return productionStarter(mode, target, lines.target);
+  if (isForIntegrationTests(mode, target, environment)) return testStarter(project);
 
-  const healthCheck = target === "compose" ? quickHealthCheck : quickProbes;
-  const tuning = [
-    ...(environment === "test" ? [] : [fewChannels, quickSearches]),
-    ...(isQuick ? [] : [healthCheck]),
+  const isCompose = target === "compose";
+  const isProduction = environment === "production";
+  const block = isCompose
+    ? composeBlock(project, place, !isProduction && !hasOldEngine)
+    : kubernetesBlock(target, project, isProduction);
+  if (isProduction) return productionStarter(mode, target, block);
+
+  const { processes, roles, sizes } = modeLines[mode];
+  const expose = "  // Only this host can connect.\n  expose client 127.0.0.1:19530\n\n";
+  const options = [
+    // The operator cannot deploy Attu.
+    ...(target === "operator" ? [] : ["attu; expose attu 127.0.0.1:3000 // A web UI"]),
+    `authorization on { root ${isCompose ? "env MILVUS_ROOT_PASSWORD" : "secret milvus-root"} }`,
+    sizes,
+    "config { quotaAndLimits.dml.enabled true } // Any key of milvus.yaml",
   ];
-  const production =
-    mode === "distributed"
-      ? "\n// milvusc check --as production   checks whether this file is ready for production"
-      : "";
-  return `${title}
-// milvusc check                   finds problems in this file
-// milvusc apply                   starts the cluster, or updates it after you edit this file
-// milvusc doctor                  checks whether the running cluster is healthy
-// milvusc build                   only generates ${lines.files}${production}
+  return `// Milvus in ${processes}. Run \`milvusc apply\` to start or update it.
 cluster dev ${mode} <
-  // The Milvus version. If you remove this line, updating milvusc may change the version.
   milvus ${stableVersion}${environment === "test" ? "\n  environment test" : ""}
+${roles}  ${storageLines(target)}
 
-${roles}${lines.storage}
+${tuning}
 
-${[...lines.expose, lines.target, ...tuning].join("\n\n")}
+${isCompose ? expose : ""}${block}
 
-  // To use one of the following options, remove the \`//\` before it.
-${target === "operator" ? "" : webUi}${lines.authentication}
-  // Set any key from milvus.yaml:
-  // config { quotaAndLimits.dml.enabled true }
-${sizes}
+  // To use an option, remove the \`//\` before it:
+${options.map((option) => `  // ${option}\n`).join("")}>
+`;
+}
+
+function storageLines(target: string): string {
+  if (target === "operator") return `storage etcd\n  storage minio ${siloBlock([])}`;
+  return target === "compose"
+    ? "storage woodpecker, etcd, minio // The message queue, metadata and data"
+    : "storage etcd, minio // Metadata and data, each in a PVC";
+}
+
+function testStarter(project: string): string {
+  return `// A temporary Milvus for your tests, in one container.
+// To run it in CI, see \`milvusc explain integration-tests\`.
+cluster ci standalone <
+  milvus ${stableVersion}
+  environment test
+  storage rocksmq, embedded-etcd, local
+
+${tuning}
+
+  // Docker picks a free port, and only this host can connect.
+  expose client 127.0.0.1:0
+
+  target compose { out "ci"; project ${nameWord(`${project}-ci`)} }
 >
 `;
 }
 
-function composeLines(
+/** Production has no `quick-start`, because its etcd should wait as long as it can for a stalled disk. */
+function composeBlock(
   project: string,
   { out, statements, settings }: ComposePlace,
   isQuick: boolean,
-): TargetLines {
-  const paragraph = (lines: readonly string[], indent: string): string =>
-    lines.length === 0 ? "" : `${lines.map((line) => indent + line).join("\n")}\n\n`;
-
-  return {
-    files: out === "." ? "compose.yaml and data-check.yaml" : `${out}/`,
-    storage: `  // Woodpecker is the message queue built into Milvus. etcd stores metadata, and MinIO stores data.
-  storage woodpecker, etcd, minio`,
-    expose: [
-      `  // Applications connect to this port, but only from this host.
-  // To allow other hosts, remove \`127.0.0.1:\` and turn on authentication (see below).
-  expose client 127.0.0.1:19530`,
-    ],
-    target: `${paragraph(statements, "  ")}  target compose {
-    // The folder for compose.yaml, relative to this file.
-    out "${out}"
-
-    // Containers and volumes are named after the project. If you rename it, Milvus will start empty.
-    project ${nameWord(project)}
-
-${paragraph(settings, "    ")}    // Before Milvus starts, a script checks that the data in its data stores matches.
-    // This line puts that script in data-check.yaml, to keep compose.yaml short.
-    data-check-script extends${isQuick ? `\n\n${quickStart}` : ""}
-  }`,
-    authentication: `  // Turn on authentication, with the root password from the .env file:
-  // authorization on { root env MILVUS_ROOT_PASSWORD }`,
-  };
+): string {
+  const lines = [
+    `out "${out}" // The folder for compose.yaml`,
+    `project ${nameWord(project)} // If you rename it, Milvus will start empty.`,
+    ...(isQuick ? ["quick-start on // Needs Docker 25 or later. Remove it for Podman."] : []),
+    ...settings,
+  ];
+  const before = statements.length === 0 ? "" : `${indent(statements, "  ")}\n`;
+  return `${before}  target compose {\n${indent(lines, "    ")}  }`;
 }
 
-function kubernetesLines(target: string, project: string): TargetLines {
-  const namespace = nameWord(namespaceName(project));
-  return {
-    files: "deploy/, for Argo CD, Flux or your own commands",
-    storage: `  // MinIO stores data and etcd stores metadata, each in a PVC. The message queue runs inside Milvus.
-  // The total disk size is shown at the top of the generated files. To resize a disk, use \`minio { disk 10Gi }\`.
-  ${target === "operator" ? `storage etcd\n  storage minio ${siloBlock([])}` : "storage etcd, minio"}`,
-    expose: [],
-    target: `  target ${target} {
-    // The folder for the generated files, relative to this file.
-    out "deploy"
+/** In production, where they need a password, the application's clients are let in. */
+function kubernetesBlock(target: string, project: string, isProduction: boolean): string {
+  const namespace = namespaceName(project);
+  const application = namespace === "milvus" ? "my-app" : namespace.replace(/-milvus$/, "");
+  const clients = `clients namespace ${nameWord(application)}`;
+  const lines = [
+    'out "deploy" // The folder for the generated files',
+    `namespace ${nameWord(namespace)} // If you change it, Milvus will start empty.`,
+    ...(isProduction
+      ? [
+          "// The namespaces of your applications. They need a password, and no other namespace can connect.",
+          `${clients} { to client }`,
+        ]
+      : ["// To let in applications from other namespaces, list those:", `// ${clients}`]),
+    "// storage-class standard // Instead of the default StorageClass",
+  ];
+  return `  target ${target} {\n${indent(lines, "    ")}  }`;
+}
 
-    // The PVCs are in this namespace. If you change it, Milvus will start empty.
-    namespace ${namespace}
-
-    // Only this namespace and \`kubectl port-forward\` can connect.
-    // To let your applications connect, list their namespaces:
-    // clients namespace my-app
-
-    // Without this line, the PVCs use the default StorageClass.
-    // storage-class standard
-  }`,
-    authentication: `  // Turn on authentication, with the root password from a Secret:
-  // authorization on { root secret milvus-root }`,
-  };
+function indent(lines: readonly string[], margin: string): string {
+  return lines.map((line) => `${margin}${line}\n`).join("");
 }
 
 /** `shop-milvus` for `shop`, because the application may have the namespace `shop`. At most 63 characters. */

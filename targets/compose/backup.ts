@@ -111,7 +111,7 @@ export function backupVariables(
   ];
 }
 
-/** Compose cannot run anything on a schedule, so the header says how cron starts the backup. */
+/** Compose cannot run anything on a schedule, so the steps say how cron starts the backup. */
 export function backupLines(deployment: Deployment): readonly string[] {
   const { folderBackup, components } = deployment;
   if (folderBackup !== undefined)

@@ -15,7 +15,7 @@ import { list, logging, privileges, profileList, waitFor, writtenLabels } from "
 import type { Layout } from "./layout.ts";
 import { ownName } from "./names.ts";
 import { aliasesOn, networkList, publishedPort, replicasHost } from "./network.ts";
-import { balancerCommand, type SharedText, textVariable } from "./settings-files.ts";
+import { balancerCommand, definingVariable, type SharedText } from "./settings-files.ts";
 import { fieldsOf, type Service } from "./shared.ts";
 import haproxyTemplate from "./templates/haproxy.cfg.ejs?raw";
 import { literal } from "./text.ts";
@@ -74,7 +74,7 @@ export function balancer(layout: Layout): Balancer | undefined {
     // HAProxy needs no capabilities: in a container, even a non-root user may bind ports below 1024.
     ...privileges({ capabilities: [] }),
     command: balancerCommand(configurationFile),
-    environment: new Map([textVariable(file)]),
+    environment: new Map([definingVariable(file)]),
     configs: [{ source: name, target: configurationFile }],
     // A program cannot name the balancer, so it gets the labels of `all`.
     labels: nonEmpty(new Map(writtenLabels(deployment.components, deployment))),

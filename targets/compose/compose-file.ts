@@ -3,8 +3,9 @@ import { type Artifact, nonEmpty, noted, type Yaml } from "../../src/compiler/em
 import type { Component, Deployment, Job } from "../../src/compiler/model/schema.ts";
 import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
-import { extractCommands, hasInlineScript, withDataCheck } from "./data-check.ts";
+import { withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
+import { extractScripts, hasLongScript, withScriptsLast } from "./long-scripts.ts";
 import { usesComposeSecrets } from "./mounts.ts";
 import { configName } from "./names.ts";
 import { networkDeclarations } from "./network.ts";
@@ -36,27 +37,34 @@ export function composeFile(layout: Layout): ComposeFile {
     ),
     ...(front === undefined ? [] : [front.service]),
   ];
-  const checked = extractCommands(withDataCheck(all, layout), layout);
-  const { blocks, services } = share(withLabels(checked.services, deployment));
-  const texts = [milvusSettings(deployment), front?.configuration].flatMap((one) => one ?? []);
+  const checked = withDataCheck(all, layout);
+  const arranged =
+    layout.checkScript === "extends"
+      ? extractScripts(checked)
+      : { services: withScriptsLast(checked), files: [] };
+  const hasScripts = arranged.services.some(hasLongScript);
+  const { blocks, services } = share(withLabels(arranged.services, deployment), hasScripts);
   const declarations = {
     networks: section(networkDeclarations(layout)),
     volumes: section(volumeDeclarations(layout)),
-    configs: section(configs(layout, front)),
     secrets: section(usesComposeSecrets(deployment) ? secretDeclarations(deployment) : undefined),
   };
-  // Nobody reads on after the hundreds of lines of the script.
-  const sections = hasInlineScript(layout)
-    ? { ...declarations, services: section(services) }
-    : { services: section(services), ...declarations };
+  // Nobody reads on after the hundreds of lines of a script, or of the alert rules in `configs`.
+  const sections = {
+    ...(hasScripts
+      ? { ...declarations, services: section(services) }
+      : { services: section(services), ...declarations }),
+    configs: section(configs(layout, front)),
+  };
+  const settings = milvusSettings(deployment);
   const name = renderPlace(projectOf(deployment));
   const content = new Map<string, Yaml>([
     ["name", name],
-    ...texts.map(textBlock),
+    ...(settings === undefined ? [] : [textBlock(settings)]),
     ...blocks,
     ...fieldsOf(sections),
   ]);
-  return { content, extended: checked.files };
+  return { content, extended: arranged.files };
 }
 
 /** Places each job before the first component that waits for it. */

@@ -7,13 +7,7 @@
 
 import { contentHash } from "../../src/base/text/hash.ts";
 import { once } from "../../src/base/text/once.ts";
-import {
-  type Artifact,
-  Noted,
-  noted,
-  type Yaml,
-  yamlFile,
-} from "../../src/compiler/emit/artifact.ts";
+import { type Artifact, Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import {
   checkPrefix,
@@ -23,7 +17,6 @@ import {
 } from "../../src/compiler/model/data-check.ts";
 import { storedValues } from "../../src/compiler/model/data-line.ts";
 import type { Component, Variable } from "../../src/compiler/model/schema.ts";
-import { checkServicesName } from "../../src/compiler/model/service-names.ts";
 import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
 import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";
@@ -48,21 +41,6 @@ const mountedFile = `/${checkFileName}`;
 /** Bash cannot run a file with CRLF. This line ends in a comment, which takes the carriage return. */
 const restartWithoutCrlf = String.raw`# Git on Windows may have changed the line ends of this file to CRLF.
 if grep -qs $'\r' "$0"; then exec bash -c "$(tr -d '\r' <"$0")" data-check "$@"; fi # runs it with LF`;
-
-export function hasInlineScript({ deployment, checkScript: form }: Layout): boolean {
-  return form === "inline" && dataCheckName(deployment) !== undefined;
-}
-
-/** Returns the header's line on where the script is. */
-export function scriptLines(layout: Layout): readonly string[] {
-  if (layout.checkScript === "extends") return [`Needs ${checkServicesName} in the same folder.`];
-  if (layout.checkScript === "file") return [`Needs ${checkFileName} in the same folder.`];
-  if (!hasInlineScript(layout)) return [];
-  return [
-    "Script: the long script below is milvusc's startup data check, which stops Milvus from starting on the " +
-      `wrong data. To move it into ${checkServicesName}, add \`target compose { data-check-script extends }\`.`,
-  ];
-}
 
 /** The script as a file beside compose.yaml, if the program asks for that. */
 export function checkFile(layout: Layout): readonly Artifact[] {
@@ -114,10 +92,7 @@ export function dataCheckVariables(component: Component, layout: Layout): readon
   ];
 }
 
-/**
- * Puts the check before the command of each Milvus service. These services come last, and the command last in each, so
- * that a reader meets all settings before an inline script.
- */
+/** Puts the check before the command of each Milvus service. These services come last. */
 export function withDataCheck(services: readonly Service[], layout: Layout): readonly Service[] {
   const { deployment } = layout;
   const name = dataCheckName(deployment);
@@ -144,42 +119,6 @@ export function withDataCheck(services: readonly Service[], layout: Layout): rea
   ];
 }
 
-/** The services of compose.yaml, and the file that they extend, if any. */
-interface Extended {
-  readonly services: readonly Service[];
-  readonly files: readonly Artifact[];
-}
-
-/**
- * Moves the commands that have the script into a file of their own, if the program asks for that. Compose merges them
- * back before it compares a service with its container, so the move restarts nothing.
- */
-export function extractCommands(services: readonly Service[], layout: Layout): Extended {
-  if (layout.checkScript !== "extends") return { services, files: [] };
-
-  const { deployment } = layout;
-  const commands = new Map<string, Yaml>();
-  const extending = services.map((service) => {
-    const { name, runs, fields } = service;
-    const hasScript = runs ? isChecked(runs, deployment) : name === dataCheckName(deployment);
-    if (!hasScript) return service;
-
-    const base = runs?.name ?? name;
-    commands.set(base, { command: fields.get("command") });
-    const reference = noted({ file: checkServicesName, service: base }, { flow: true });
-    const others = [...fields].filter(([key]) => key !== "command");
-    return { ...service, fields: new Map([["extends", reference], ...others]) };
-  });
-
-  const header = [
-    "The services in compose.yaml extend the ones in this file. Keep and commit the two files together.",
-  ];
-  return {
-    services: extending,
-    files: [yamlFile(checkServicesName, header, [{ services: commands }])],
-  };
-}
-
 function withMountedScript(fields: Fields, layout: Layout): Fields {
   const words = ["bash", mountedFile, ...itemsOf(fields.get("command")).map(String)];
   return new Map(fields)
@@ -197,7 +136,7 @@ function withInlineScript(fields: Fields, definesAnchor: boolean, layout: Layout
   const before =
     "milvusc's startup data check. If the check passes, it runs the command that follows the script.";
   const command = noted(words, definesAnchor ? { before } : { flow: true });
-  return new Map([...[...fields].filter(([key]) => key !== "command"), ["command", command]]);
+  return new Map(fields).set("command", command);
 }
 
 /** The items of a YAML list, without the comments and the style around it. */

@@ -13,19 +13,20 @@ import { nameSecretVariables, type TextContext } from "./text.ts";
 
 export interface Layout extends TextContext {
   readonly attachments: Attachments;
-  /** Where the script of the data check is. Standard output is one file, so it is inline there. */
+  /** Where the long scripts are. Standard output is one file, so they are inline there. */
   readonly checkScript: CheckScriptForm;
 }
 
 export function layOut(given: Deployment, form: Form = "files"): Layout {
   const deployment = withQuickStart(withAliases(given));
   const attachments = attach(deployment);
+  const checkScript = checkScriptFormOf(deployment);
+  const hasNothingToMount = checkScript === "file" && deployment.dataCheck === "off";
   return {
     deployment,
     attachments,
     hosts: nameHosts(deployment, attachments),
-    checkScript:
-      form === "files" && deployment.dataCheck !== "off" ? checkScriptFormOf(deployment) : "inline",
+    checkScript: form === "stream" || hasNothingToMount ? "inline" : checkScript,
     componentByName: componentsByName(deployment),
     secretVariables: nameSecretVariables(deployment),
   };

@@ -8,7 +8,7 @@ import {
   loginText,
   outboundText,
 } from "../../src/compiler/emit/reach/lines.ts";
-import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
+import { composeUp, printAction, stepsPath } from "../../src/compiler/emit/steps.ts";
 import type { Written } from "../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import {
@@ -43,7 +43,8 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const enter = folder === "." ? "" : `cd ${pathWord(folder)} && `;
   const up = enter + printUp(deployment, includedBy);
   const apply = applyCommand === undefined ? [] : [`Run:      ${applyCommand}`];
-  const [first, ...rest] = [...generationCommands(generated, { folder }), up];
+  const generation = `generate the passwords (see ${stepsPath(written.folder)}), then run`;
+  const [first, ...rest] = generated.length === 0 ? [up] : [generation, up];
   const start = [
     ...apply,
     apply.length > 0 ? `By hand:  ${first}` : `Start:    ${first}`,

@@ -9,7 +9,7 @@ import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import { configName, variableName } from "./names.ts";
 import { literal } from "./text.ts";
 
-/** A settings file that is written once, as `x-NAME` at the top of the Compose file. */
+/** A settings file that is written once, under an anchor. */
 export interface SharedText {
   readonly path: string;
   /** Escaped for Compose. */
@@ -39,6 +39,11 @@ export function textReference({ path, text }: SharedText): Yaml {
 
 export function textVariable(file: SharedText): [string, Yaml] {
   return [variableName(configName(file.path)), textReference(file)];
+}
+
+/** Like `textVariable`, for the only service that has the file. It defines the anchor. */
+export function definingVariable({ path, text }: SharedText): [string, Yaml] {
+  return [variableName(configName(path)), noted(text, { anchor: anchorOf(path) })];
 }
 
 const reason = "# podman-compose ignores `configs`, so the file is also in a variable.";

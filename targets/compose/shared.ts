@@ -29,7 +29,8 @@ export interface Shared {
   readonly services: ReadonlyMap<string, Yaml>;
 }
 
-export function share(all: readonly Service[]): Shared {
+/** With `isInPlace`, the first service of each group defines its block, so that `services` is near the top. */
+export function share(all: readonly Service[], isInPlace = false): Shared {
   const blocks = new Map<string, Yaml>();
   const services = new Map<string, Yaml>(all.map(({ name, fields }) => [name, fields]));
   for (const group of new Set(all.flatMap((one) => one.group ?? []))) {
@@ -46,10 +47,25 @@ export function share(all: readonly Service[]): Shared {
     blocks.set(`x-${group}`, noted(merged.block, { gap: true }));
     for (const [at, name] of names.entries()) services.set(name, merged.services[at]);
   }
-  const common = shareDefaults(services, blocks, all);
+  const common = shareDefaults(services, blocks, all, isInPlace);
+  if (isInPlace) moveIntoServices(blocks, services, all);
   for (const { name, before } of all)
     services.set(name, noted(services.get(name), { gap: true, ...(before && { before }) }));
   return { blocks: new Map([...common, ...blocks]), services };
+}
+
+function moveIntoServices(
+  blocks: Map<string, Yaml>,
+  services: Map<string, Yaml>,
+  all: readonly Service[],
+): void {
+  for (const { name, group } of all) {
+    if (!blocks.has(`x-${group}`)) continue;
+    const [fields, { merge }] = unwrap(blocks.get(`x-${group}`));
+    const mergeSource = merge === undefined ? fields : noted(fields, { merge });
+    services.set(name, noted(services.get(name), { mergeSource }));
+    blocks.delete(`x-${group}`);
+  }
 }
 
 /** Fields that say how a container is run, not what it runs. */
@@ -64,12 +80,14 @@ const defaultKeys = [
 
 /**
  * Makes the blocks of groups, and the services outside a group, merge their defaults. Returns `x-defaults` if several
- * such services exist. Otherwise the first block defines the anchor: `docker compose config` would print a new key.
+ * such services exist, or if the blocks will be inside services. Otherwise the first block defines the anchor:
+ * `docker compose config` would print a new key.
  */
 function shareDefaults(
   services: Map<string, Yaml>,
   blocks: Map<string, Yaml>,
   all: readonly Service[],
+  isInPlace: boolean,
 ): Fields {
   const singles = [...services]
     .filter(([, fields]) => fields instanceof Map && fields.has("logging"))
@@ -81,9 +99,9 @@ function shareDefaults(
       return { section: blocks, name, fields: fields as Fields, notes };
     });
 
-  const hasOwnKey = singles.length > 1;
+  const hasOwnKey = singles.length > 1 || (isInPlace && groups.length > 0);
   const candidates = [...groups, ...singles];
-  const models = (hasOwnKey ? singles : candidates).map(({ fields }) => fields);
+  const models = (singles.length > 1 ? singles : candidates).map(({ fields }) => fields);
   const defaults = commonFields(models, defaultKeys);
   if (defaults.size === 0) return new Map();
 

@@ -55,7 +55,7 @@ const codes = defineCodes({
       ownImage: message`${"components"} will run without \`cap_drop\` and \`no-new-privileges\`, because milvusc
         doesn't recognize this \`image\``,
       noBalancer: message`\`balancer\` has no effect, because this cluster doesn't need a load balancer`,
-      noCheck: message`\`data-check-script\` has no effect with \`data-check off\``,
+      noCheck: message`\`data-check-script file\` has no effect with \`data-check off\``,
       ownNetwork: message`\`ports client\` can't keep Milvus off network "${"network"}", because the cluster also
         uses that network internally`,
       noClientPort: message`\`ports client\` has no effect, because ${"role"} isn't a member of this network`,

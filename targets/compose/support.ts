@@ -136,7 +136,7 @@ function checkLosses(
   const balancer = ["targets", "compose", "balancer"] as const;
   // A standalone may inherit the setting from a parent that it shares with a distributed cluster.
   if (isWritten(balancer) && attachments.served.length === 0) mentioned("noBalancer", balancer, {});
-  if (deployment.dataCheck === "off" && checkScriptFormOf(deployment) !== "inline")
+  if (deployment.dataCheck === "off" && checkScriptFormOf(deployment) === "file")
     mentioned("noCheck", ["targets", "compose", "data-check-script"], {});
   if (isShared) return;
   for (const setting of ["disk", "storage-class", "claim"])
@@ -354,7 +354,7 @@ function checkSchedule(
     "schedule",
     job === undefined ? ["folderBackup"] : ["components", job.name],
     {},
-    "Run `crontab -e` on the host, and add the cron line from the comments at the top of compose.yaml.",
+    "Run `crontab -e` on the host, and add the cron line from the generated install-milvus.txt.",
   );
 }
 

@@ -1,9 +1,6 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 
-import { toolText } from "../../src/base/text/shell.ts";
-import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
 import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
-import { allowedLines, contextLines, noticeLines } from "../../src/compiler/emit/header.ts";
 import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
 import type { Target } from "../../src/compiler/emit/target.ts";
 import { renderTemplate } from "../../src/compiler/emit/template.ts";
@@ -11,23 +8,15 @@ import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { formatAmount } from "../../src/compiler/model/quantity.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
-import type { Deployment, StartDependency } from "../../src/compiler/model/schema.ts";
+import type { StartDependency } from "../../src/compiler/model/schema.ts";
 import { sizeOf } from "../../src/compiler/model/size.ts";
-import { contextOf, hasQuickStart } from "../../src/compiler/model/target-settings.ts";
 import { attach } from "./attachment.ts";
-import { backupLines, backupScript } from "./backup.ts";
+import { backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
-import { checkFile, scriptLines } from "./data-check.ts";
-import { type Layout, layOut } from "./layout.ts";
-import {
-  generatedVariables,
-  generationCommands,
-  nextSteps,
-  prerequisites,
-  printUp,
-  profileWords,
-  requiredVariables,
-} from "./next-steps.ts";
+import { checkFile } from "./data-check.ts";
+import { byHandLines, composeHeader } from "./header.ts";
+import { layOut } from "./layout.ts";
+import { nextSteps, prerequisites } from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
 import { listWaits } from "./service.ts";
 import { summary } from "./summary.ts";
@@ -46,16 +35,14 @@ export const compose: Target = {
   // Compose resolves `extends` to the services of the stream.
   formToRead: ({ deployment }) =>
     checkScriptFormOf(deployment) === "extends" ? "stream" : "files",
-  emit: (input, form) => {
+  emit: (input, form = "files") => {
     const layout = layOut(input.deployment, form);
     const { content, extended } = composeFile(layout);
-    const main: Artifact = yamlFile("compose.yaml", composeHeader(layout, content.has("configs")), [
-      content,
-    ]);
+    const scripts = [...extended, ...checkFile(layout)];
+    const header = composeHeader(layout, form, content, scripts);
     return [
-      main,
-      ...extended,
-      ...checkFile(layout),
+      yamlFile("compose.yaml", header, [content], { steps: byHandLines(layout) }),
+      ...scripts,
       ...example(layout.secretVariables.used),
       ...backupScript(layout),
       ...standbyScript(input.deployment, summary.name),
@@ -96,46 +83,6 @@ function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
 }
 
-function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
-  const { deployment } = layout;
-  const values = requiredVariables(layout).join(", ");
-  const context = contextOf(deployment, summary.name);
-  const down = [...profileWords(deployment), "down"].join(" ");
-  return [
-    ...contextLines(context),
-    // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
-    ...(hasConfigs ? [`Needs Docker Compose ${minimumVersions.compose} or later.`] : []),
-    ...(hasQuickStart(deployment)
-      ? [
-          `Needs Docker ${minimumVersions.quickStartDocker} or later. For older versions or Podman, remove ` +
-            "`quick-start on` from the cluster file.",
-        ]
-      : []),
-    ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
-    ...generationLines(layout),
-    ...(needsLogin(deployment)
-      ? ["Before the first start: log in to your registry with `docker login`."]
-      : []),
-    ...secretFileLines(deployment),
-    ...scriptLines(layout),
-    `Start:  ${printUp(deployment)}`,
-    `Stop:   ${toolText("docker", context)} compose ${down}      (keeps your data)`,
-    "Manual: milvusc explain compose",
-    ...backupLines(deployment),
-    ...noticeLines(deployment),
-    ...allowedLines(deployment),
-  ];
-}
-
-function generationLines(layout: Layout): readonly string[] {
-  const commands = generationCommands(generatedVariables(layout), { folder: "." });
-  if (commands.length === 0) return [];
-  return [
-    "`milvusc apply` generates the passwords in .env. If you don't use it, run this before the first start:",
-    ...commands.map((command) => `        ${command}`),
-  ];
-}
-
 /** Counts the containers that keep running. Compose reserves no disk, so the line names none. */
 function size({ deployment }: Resolved): string {
   const components = deployment.components.filter(({ schedule }) => schedule === undefined);
@@ -158,23 +105,4 @@ function size({ deployment }: Resolved): string {
       `${name} ${formatAmount(sizeOf({ ...deployment, components: same }).memoryBytes.limit)}`,
   );
   return `${all}. Memory limits: ${limits.join(", ")}, none for ${rest}`;
-}
-
-/** Whether `docker login` is needed. Inferred from `pull-secret` in a Kubernetes target, which has the same images. */
-function needsLogin({ targets }: Deployment): boolean {
-  return Object.values(targets).some((block) => block.some(({ name }) => name === "pull-secret"));
-}
-
-/** The secret files, and the user who must be able to read them. Compose does not change their owner. */
-function secretFileLines({ components, secrets }: Deployment): readonly string[] {
-  const readers = components.filter(({ secretFiles }) => secretFiles.length > 0);
-  if (readers.length === 0) return [];
-  const [user] = readers.flatMap((one) => (one.user === undefined ? [] : [one.user.uid]));
-  return [
-    `Put these secret files in ./secrets${user === undefined ? "" : `, and make them readable by user ${user}`}.`,
-    ...secrets.flatMap(({ name, purpose, keys }) => {
-      const files = keys.flatMap(({ key, file }) => (file ? `${name}/${key}` : []));
-      return files.length === 0 ? [] : `        ${files.join(", ")}: ${purpose}`;
-    }),
-  ];
 }

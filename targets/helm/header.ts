@@ -1,31 +1,22 @@
-/** The commands at the top of values.yaml. `milvusc apply` runs the same ones. */
+/** The header of values.yaml, and the commands that install it. `milvusc apply` runs the same ones. */
 
 import { shellWord } from "../../src/base/text/shell.ts";
 import { chartName, chartRepository } from "../../src/compiler/catalog/charts/index.ts";
 import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
 import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import { drainFields, drainSeconds, graceFields } from "../../src/compiler/emit/charts/patches.ts";
 import {
   describeStartScript,
   startScriptSteps,
 } from "../../src/compiler/emit/charts/start-script.ts";
-import { contextLines } from "../../src/compiler/emit/header.ts";
-import {
-  changeLines,
-  gitOpsLines,
-  instructions,
-} from "../../src/compiler/emit/kubernetes/header.ts";
+import { kubernetesHeader } from "../../src/compiler/emit/kubernetes/header.ts";
 import {
   namespaceSteps,
   passwordsSecretOf,
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
-import {
-  applyFile,
-  type InstallStep,
-  printAction,
-  printSteps,
-} from "../../src/compiler/emit/steps.ts";
+import { applyFile, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Form } from "../../src/compiler/emit/target.ts";
 import { gitOpsNames, gitOpsOf } from "../../src/compiler/model/gitops.ts";
 import { passwordsOf } from "../../src/compiler/model/own-values.ts";
@@ -48,27 +39,23 @@ export function leftOut(layout: Installation, contents: string, form: Form): str
   );
 }
 
-/** `contents` says what the second file holds. */
+/** `omission` says what standard output lacks. */
 export function valuesHeader(
   layout: Installation,
-  contents: string,
+  omission: string | undefined,
   form: Form,
 ): readonly string[] {
-  const { name, chart, namespace, context } = layout;
-  const omission = leftOut(layout, contents, form);
+  const { name, chart, namespace } = layout;
   return [
-    // The values contain none of these three, and readers of the file need them.
+    // The values contain none of these, and readers of the file need them.
     `milvusc:place release=${name} namespace=${namespace} chart=${chart.version}`,
-    ...contextLines(context),
+    ...patchesOf(layout).map(
+      ({ setting, deployments }) => `milvusc:patch ${setting} ${deployments.join(" ")}`,
+    ),
     ...passwordLines(layout),
-    ...gitOpsLines(layout),
-    ...printSteps(listSteps(layout, omission ? "" : contents, form), context),
-    ...(omission ? [omission] : []),
-    ...retryLines(layout),
-    ...changeLines(layout),
     ...nameLines(layout),
-    ...instructions(layout),
-    "Manual: milvusc explain helm",
+    ...(omission ? [omission] : []),
+    ...kubernetesHeader(layout, form, "helm"),
   ];
 }
 
@@ -200,7 +187,7 @@ export function setUpValues(layout: Installation): readonly SetUpValue[] {
   ];
 }
 
-function retryLines(layout: Installation): readonly string[] {
+export function retryLines(layout: Installation): readonly string[] {
   const { name, namespace, options, context } = layout;
   if (setUpValues(layout).length === 0 || options.lastArgumentOf("parent") !== undefined) return [];
 
@@ -227,6 +214,8 @@ export interface Patch {
 }
 
 interface WantedPatch extends Patch {
+  /** How the header records it, such as `stop-timeout=60`. */
+  readonly setting: string;
   /** The same for a JSON patch: the path below the pod's `spec`, and the value. */
   readonly podField: { readonly path: string; readonly yaml: string };
 }
@@ -246,21 +235,6 @@ export function patchCommand(
 /** The default of Kubernetes. */
 export const chartSeconds = 30;
 
-/** Returns the patch that gives the pods of a Deployment this time to stop. */
-export function graceFields(seconds: number): object {
-  return { spec: { template: { spec: { terminationGracePeriodSeconds: seconds } } } };
-}
-
-const drainSeconds = "10";
-
-/** Returns the patch that delays the stop of a container. With `null`, the patch removes the delay. */
-export function drainFields(
-  name: string,
-  lifecycle: object | null = { preStop: { exec: { command: ["sleep", drainSeconds] } } },
-): object {
-  return { spec: { template: { spec: { containers: [{ name, lifecycle }] } } } };
-}
-
 /** The default grace period of a proxy and of the smallest nodes. */
 const sharedSeconds = 60;
 
@@ -278,6 +252,7 @@ function gracePatches(layout: Installation): readonly WantedPatch[] {
   return [...bySeconds].map(([seconds, group]) => ({
     deployments: group.map(({ slot }) => `${layout.fullName}-${deploymentOf(slot)}`),
     subject: "stop timeout",
+    setting: `stop-timeout=${seconds}`,
     fields: graceFields(seconds),
     podField: { path: "terminationGracePeriodSeconds", yaml: String(seconds) },
     why: `sets the grace period, which the chart leaves at ${chartSeconds} seconds`,
@@ -292,6 +267,7 @@ function drainPatches({ client, deployment, fullName }: Installation): readonly 
     {
       deployments: [`${fullName}-${role}`],
       subject: "delay before the stop",
+      setting: `stop-delay=${drainSeconds}`,
       fields: drainFields(role),
       podField: {
         path: "containers/0/lifecycle",

@@ -7,6 +7,7 @@ import {
   accessObjects,
   clientServiceName,
   exposedServices,
+  insideName,
 } from "../../src/compiler/emit/charts/access.ts";
 import { contentsOf } from "../../src/compiler/emit/charts/header.ts";
 import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
@@ -18,6 +19,11 @@ import {
 import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
 import { startScriptFiles } from "../../src/compiler/emit/charts/start-script.ts";
+import {
+  byHandLines,
+  certificateLines,
+  type Setup,
+} from "../../src/compiler/emit/kubernetes/header.ts";
 import {
   kubernetesSteps,
   prerequisiteLines,
@@ -40,7 +46,7 @@ import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
 import { chartService, ownSwitches, redirection } from "./access.ts";
 import { gitOpsFiles } from "./gitops.ts";
-import { leftOut, listSteps, objectsFile, valuesFile, valuesHeader } from "./header.ts";
+import { leftOut, listSteps, objectsFile, retryLines, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";
 import { logSettings } from "./own-values.ts";
 import { summary } from "./summary.ts";
@@ -84,6 +90,17 @@ function objectsFiles(layout: Installation): readonly Artifact[] {
   return [yamlFile(objectsFile, header, marked)];
 }
 
+function setupOf(layout: Installation, form: Form): Setup {
+  const isStream = form === "stream";
+  return {
+    steps: listSteps(layout, isStream ? "" : contentsOf(objectsOf(layout)), form),
+    waits: releaseWaits(layout),
+    remarks: [...retryLines(layout), ...certificateLines(layout, [insideName(layout)])],
+    service: clientServiceName(layout),
+    table: networkOf(isStream ? withoutPolicies(layout) : layout).table,
+  };
+}
+
 export const helm: Target = {
   ...summary,
   supports: (input) => {
@@ -112,23 +129,15 @@ export const helm: Target = {
     const layout = layoutOf(input);
     // Only its owner can upgrade a parent chart.
     const applyCommand = layout.options.lastArgumentOf("parent") ? undefined : written.applyCommand;
-    return kubernetesSteps({ ...written, applyCommand }, layout, {
-      mainFile: valuesFile,
-      steps: listSteps(layout, contentsOf(objectsOf(layout))),
-      service: clientServiceName(layout),
-      table: networkOf(layout).table,
-      waits: releaseWaits(layout),
-    });
+    return kubernetesSteps({ ...written, applyCommand }, layout, setupOf(layout, "files"));
   },
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input);
-    const contents = contentsOf(objectsOf(layout));
-    const main = yamlFile(
-      valuesFile,
-      valuesHeader(layout, contents, form),
-      [values(layout)],
-      leftOut(layout, contents, form),
-    );
+    const omission = leftOut(layout, contentsOf(objectsOf(layout)), form);
+    const main = yamlFile(valuesFile, valuesHeader(layout, omission, form), [values(layout)], {
+      leftOut: omission,
+      steps: byHandLines(layout, setupOf(layout, form), form),
+    });
     if (form === "stream") return [main];
     const scripts = [...restoreScript(layout), ...standbyScript(input.deployment, summary.name)];
     const manifests = [...objectsFiles(layout), ...startScriptFiles(layout)];

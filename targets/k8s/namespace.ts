@@ -1,6 +1,6 @@
 /** The namespace: who else may run in it, and what we may therefore do to it. */
 
-import { toolText } from "../../src/base/text/shell.ts";
+import { pathWord, toolText } from "../../src/base/text/shell.ts";
 import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
 import {
   type KubernetesObject,
@@ -10,7 +10,12 @@ import {
   isBuiltInNamespace,
   namespaceSteps,
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
-import { applyFolder, type InstallStep, printSteps } from "../../src/compiler/emit/steps.ts";
+import {
+  applyFile,
+  applyFolder,
+  type InstallStep,
+  printAction,
+} from "../../src/compiler/emit/steps.ts";
 
 /** The program says that nothing else runs in the namespace. */
 export function isDedicated({ options }: Layout): boolean {
@@ -58,8 +63,8 @@ function restrictionNotes(layout: Layout): readonly string[] {
   ];
 }
 
-/** Header lines for standard output, which has no Namespace object. */
-export function creationLines(layout: Layout): readonly string[] {
+/** Returns the steps for standard output, which has no Namespace object. */
+export function listStreamSteps(layout: Layout): readonly InstallStep[] {
   const { namespace } = layout;
   const kubectl = toolText("kubectl", layout.context);
   const label = `${kubectl} label namespace ${namespace} pod-security.kubernetes.io/enforce=${securityLevel}`;
@@ -68,9 +73,11 @@ export function creationLines(layout: Layout): readonly string[] {
     action: label,
     notes: restrictionNotes(layout),
   };
+  const build = `milvusc build ${pathWord(layout.deployment.file)} --target k8s`;
   return [
-    ...printSteps(namespaceSteps(layout), layout.context),
-    ...(isShared(layout) ? [] : printSteps([labelling], layout.context)),
+    ...namespaceSteps(layout),
+    ...(isShared(layout) ? [] : [labelling]),
+    { label: "Start", action: `${build} | ${printAction(applyFile("-"), layout.context)}` },
   ];
 }
 

@@ -2,13 +2,12 @@
 
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { once } from "../../src/base/text/once.ts";
-import { pathWord } from "../../src/base/text/shell.ts";
 import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
-import { contextLines } from "../../src/compiler/emit/header.ts";
 import {
+  byHandLines,
   certificateLines,
-  gitOpsLines,
-  instructions,
+  kubernetesHeader,
+  type Setup,
 } from "../../src/compiler/emit/kubernetes/header.ts";
 import { type Layout, layOut, publicationsOf } from "../../src/compiler/emit/kubernetes/layout.ts";
 import {
@@ -26,12 +25,11 @@ import { isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
 import { manifestPods, quotaLines } from "../../src/compiler/emit/quota.ts";
 import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
 import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import { applyFile, printAction, printSteps } from "../../src/compiler/emit/steps.ts";
 import { createLimits } from "../../src/compiler/emit/support.ts";
 import type { Form, Target } from "../../src/compiler/emit/target.ts";
 import { type Resolved, waitPath } from "../../src/compiler/model/origins.ts";
 import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { creationLines, listSteps, namespaceObjects } from "./namespace.ts";
+import { listSteps, listStreamSteps, namespaceObjects } from "./namespace.ts";
 import { policyPrefix, reachOf } from "./network.ts";
 import { objects } from "./objects.ts";
 import { clientServices, planServices } from "./service.ts";
@@ -52,16 +50,7 @@ export const k8s: Target = {
   prerequisites: (input) => prerequisiteLines(layoutOf(input.deployment)),
   nextSteps: (input, written) => {
     const layout = layoutOf(input.deployment);
-    const { component } = layout.client;
-    return kubernetesSteps(written, layout, {
-      mainFile,
-      steps: listSteps(layout),
-      service: clientServices(layout)[0] ?? "",
-      table: reachOf(layout),
-      waits: [
-        `rollout status ${isStateful(component) ? "statefulset" : "deployment"}/${component.name}`,
-      ],
-    });
+    return kubernetesSteps(written, layout, setupOf(layout, "files"));
   },
   emit: (input, form: Form = "files") => {
     const layout = layoutOf(input.deployment);
@@ -107,19 +96,26 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   ];
 }
 
-const manualLine = "Manual: milvusc explain kubernetes";
+function setupOf(layout: Layout, form: Form): Setup {
+  const { component } = layout.client;
+  const workload = `${isStateful(component) ? "statefulset" : "deployment"}/${component.name}`;
+  return {
+    steps: form === "stream" ? listStreamSteps(layout) : listSteps(layout),
+    waits: [`rollout status ${workload}`],
+    remarks: certificateLines(layout, clientServices(layout)),
+    service: clientServices(layout)[0] ?? "",
+    table: reachOf(layout),
+  };
+}
 
-function streamHeader(layout: Layout): readonly string[] {
-  const apply = printAction(applyFile("-"), layout.context);
-  return [
-    ...contextLines(layout.context),
-    ...gitOpsLines(layout),
-    ...creationLines(layout),
-    `Start:  milvusc build ${pathWord(layout.deployment.file)} --target k8s | ${apply}`,
-    ...certificateLines(layout, clientServices(layout)),
-    ...instructions(layout),
-    manualLine,
-  ];
+function mainArtifact(
+  path: string,
+  documents: readonly Yaml[],
+  layout: Layout,
+  form: Form,
+): Artifact {
+  const steps = byHandLines(layout, setupOf(layout, form), form);
+  return yamlFile(path, kubernetesHeader(layout, form, "kubernetes"), documents, { steps });
 }
 
 function annotate(all: readonly KubernetesObject[], layout: Layout): readonly KubernetesObject[] {
@@ -127,7 +123,7 @@ function annotate(all: readonly KubernetesObject[], layout: Layout): readonly Ku
 }
 
 function stream(layout: Layout): Artifact {
-  return yamlFile("manifests.yaml", streamHeader(layout), annotate(objects(layout), layout));
+  return mainArtifact("manifests.yaml", annotate(objects(layout), layout), layout, "stream");
 }
 
 function files(layout: Layout): readonly Artifact[] {
@@ -138,18 +134,7 @@ function files(layout: Layout): readonly Artifact[] {
     resources: all.map((one) => fileName(one, layout)),
   };
   return [
-    yamlFile(
-      mainFile,
-      [
-        ...contextLines(layout.context),
-        ...gitOpsLines(layout),
-        ...printSteps(listSteps(layout), layout.context),
-        ...certificateLines(layout, clientServices(layout)),
-        ...instructions(layout),
-        manualLine,
-      ],
-      [kustomization],
-    ),
+    mainArtifact(mainFile, [kustomization], layout, "files"),
     ...all.map((one) => yamlFile(fileName(one, layout), [], [one])),
   ];
 }

@@ -30,14 +30,14 @@ export function objectStoreValues(component: Component, layout: Installation): Y
   };
 }
 
-/** Returns the warning for the header and for the end of a build, which cannot know the operator's version. */
+/** Returns the warning for the steps and for the end of a build, which cannot know the operator's version. */
 export function warnOfSilo(layout: Installation): readonly string[] {
-  const warning = `Warning: operator ${firstSiloOperator} and later install a new object store with Silo's chart`;
+  const warning = `For a new object store, operator ${firstSiloOperator} and later`;
   return slotsOf(layout, "objects").flatMap(({ component }) => {
     if (!isSiloImage(component.image))
-      return `${warning}, which needs Silo's image instead of MinIO's. See \`milvusc explain operator\`.`;
+      return `${warning} need Silo's image instead of MinIO's. See \`milvusc explain operator\`.`;
     return layout.options.pullSecrets.length > 1
-      ? `${warning}, which accepts only one \`pull-secret\`.`
+      ? `${warning} accept only one \`pull-secret\`.`
       : [];
   });
 }

@@ -7,6 +7,7 @@ import {
   accessObjects,
   clientServiceName,
   exposedServices,
+  insideName,
 } from "../../src/compiler/emit/charts/access.ts";
 import { claimSteps, contentsOf, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
@@ -22,11 +23,11 @@ import {
   startScriptObjects,
   startScriptSteps,
 } from "../../src/compiler/emit/charts/start-script.ts";
-import { contextLines } from "../../src/compiler/emit/header.ts";
 import {
-  changeLines,
-  gitOpsLines,
-  instructions,
+  byHandLines,
+  certificateLines,
+  kubernetesHeader,
+  type Setup,
 } from "../../src/compiler/emit/kubernetes/header.ts";
 import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
 import {
@@ -50,12 +51,7 @@ import {
 import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
 import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
 import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import {
-  applyFile,
-  type InstallStep,
-  printAction,
-  printSteps,
-} from "../../src/compiler/emit/steps.ts";
+import { applyFile, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Form, Target } from "../../src/compiler/emit/target.ts";
 import { hasGroups } from "../../src/compiler/model/groups.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
@@ -134,14 +130,7 @@ export const operator: Target = {
   prerequisites: (input) => prerequisiteLines(layoutOf(input)),
   nextSteps: (input, written) => {
     const layout = layoutOf(input);
-    return kubernetesSteps(written, layout, {
-      mainFile: resourceFile,
-      steps: listSteps(layout, objectsOf(layout)),
-      status: `milvus ${layout.name}`,
-      service: clientServiceName(layout),
-      table: networkOf(layout).table,
-      waits: [`wait milvus/${layout.name} --for=condition=MilvusReady`],
-    });
+    return kubernetesSteps(written, layout, setupOf(layout, objectsOf(layout), "files"));
   },
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input);
@@ -149,8 +138,7 @@ export const operator: Target = {
     const main = hasOwnSettings(input.deployment, summary.name)
       ? (mergedValues(programValues(layout)) as Yaml)
       : resource(layout);
-    const alone = (...more: readonly Yaml[]) =>
-      yamlFile(resourceFile, resourceHeader(layout, [], form), [main, ...more]);
+    const alone = (...more: readonly Yaml[]) => mainArtifact([main, ...more], layout, [], form);
     if (form === "stream") return [alone(...objects, ...startScriptObjects(layout))];
     const scripts = [
       ...startScriptFiles(layout),
@@ -164,7 +152,7 @@ export const operator: Target = {
       `Apply this file in addition to Milvus resource "${layout.name}": ${apply}`,
     ];
     return [
-      yamlFile(resourceFile, resourceHeader(layout, objects, form), [main]),
+      mainArtifact([main], layout, objects, form),
       yamlFile(servicesFile, header, objects),
       ...scripts,
     ];
@@ -180,7 +168,7 @@ function listSteps(
 ): readonly InstallStep[] {
   const { deployment, target, context } = layout;
   const needed = neededOperator(layout);
-  const controller = `the Milvus operator (zilliztech/milvus-operator ${needed} or later) in the cluster.`;
+  const controller = `the Milvus operator (zilliztech/milvus-operator ${needed} or later)`;
   const bucket: InstallStep = {
     label: "Before",
     action: "create the bucket. The operator won't start Milvus without it.",
@@ -214,21 +202,30 @@ function listSteps(
   ];
 }
 
-function resourceHeader(
+function setupOf(layout: Installation, beside: readonly KubernetesObject[], form: Form): Setup {
+  return {
+    steps: listSteps(layout, beside, form),
+    waits: [`wait milvus/${layout.name} --for=condition=MilvusReady`],
+    remarks: certificateLines(layout, [insideName(layout)]),
+    service: clientServiceName(layout),
+    status: `milvus ${layout.name}`,
+    table: networkOf(layout).table,
+  };
+}
+
+function mainArtifact(
+  documents: readonly Yaml[],
   layout: Installation,
   beside: readonly KubernetesObject[],
   form: Form,
-): readonly string[] {
-  return [
-    ...contextLines(layout.context),
-    ...gitOpsLines(layout),
+): Artifact {
+  const header = [
     ...passwordLines(layout),
-    ...printSteps(listSteps(layout, beside, form), layout.context),
-    ...changeLines(layout),
     ...nameLines(layout),
-    ...instructions(layout, `milvus ${layout.name}`),
-    "Manual: milvusc explain operator",
+    ...kubernetesHeader(layout, form, "operator"),
   ];
+  const steps = byHandLines(layout, setupOf(layout, beside, form), form);
+  return yamlFile(resourceFile, header, documents, { steps });
 }
 
 function resource(layout: Installation): Yaml {

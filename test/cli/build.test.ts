@@ -55,17 +55,19 @@ describe("standard output", () => {
 
 describe("--out", () => {
   const out = [...build, "--out", "deploy"];
+  const filesIn = (folder: string) =>
+    [".gitattributes", "compose.yaml", "data-check.yaml"].map((name) => `${folder}/${name}`);
 
   test("creates subfolders only for several clusters or targets", async () => {
     const one = await milvusc(out, { files: { "a.mvs": dev } });
     expect(one).toMatchObject({ exit: 0, output: "" });
-    expect(one.errors).toMatch(/^first build of .*\nwrote deploy\/compose.yaml\n\nNext:\n/);
-    expect(Object.keys(one.files)).toEqual(["a.mvs", "deploy/compose.yaml"]);
+    expect(one.errors).toMatch(/^first build of .*\nwrote deploy\/compose.yaml, .*\n\nNext:\n/);
+    expect(Object.keys(one.files)).toEqual(["a.mvs", ...filesIn("deploy")]);
     const several = await milvusc(out, { files: { "a.mvs": two } });
     expect(Object.keys(several.files)).toEqual([
       "a.mvs",
-      "deploy/dev/compose.yaml",
-      "deploy/test/compose.yaml",
+      ...filesIn("deploy/dev"),
+      ...filesIn("deploy/test"),
     ]);
     const chosen = await milvusc([...out, "--cluster", "dev"], { files: { "a.mvs": two } });
     expect(Object.keys(chosen.files)).toContain("deploy/compose.yaml");
@@ -83,7 +85,10 @@ describe("--out", () => {
     const host = createMemoryHost({ files: { "a.mvs": dev } });
     const first = await milvuscOn(host, out);
     const second = await milvuscOn(host, out);
-    expect(second).toEqual({ ...first, errors: "unchanged deploy/compose.yaml\n" });
+    expect(second).toEqual({
+      ...first,
+      errors: "unchanged deploy/compose.yaml\nunchanged deploy/data-check.yaml\n",
+    });
     host.writeFile("a.mvs", dev.replace("<", "< standalone { memory 9Gi };"));
     const third = await milvuscOn(host, out);
     expect(third.files["deploy/compose.yaml"]).toContain("memory: 9g");
@@ -114,9 +119,9 @@ describe("--out", () => {
     expect((await milvuscOn(host, out)).files).toHaveProperty(["deploy/.env.example"]);
     host.writeFile("a.mvs", dev);
     const { errors, files } = await milvuscOn(host, out);
-    expect(errors).toContain("wrote deploy/compose.yaml\nremoved deploy/.env.example\n");
+    expect(errors).toMatch(/^wrote deploy\/compose.yaml\n(?:.*\n)?removed deploy\/.env.example\n/m);
     expect(files).toMatchObject(own);
-    expect(Object.keys(files)).toHaveLength(4);
+    expect(Object.keys(files)).toHaveLength(6);
   });
 
   test("a second cluster moves the files of the first one, and no others", async () => {
@@ -129,9 +134,9 @@ describe("--out", () => {
     expect(Object.keys(files)).toEqual([
       "a.mvs",
       "b.mvs",
-      "deploy/b/compose.yaml",
-      "deploy/dev/compose.yaml",
-      "deploy/test/compose.yaml",
+      ...filesIn("deploy/b"),
+      ...filesIn("deploy/dev"),
+      ...filesIn("deploy/test"),
     ]);
   });
 
@@ -156,8 +161,7 @@ describe("--out", () => {
     await milvuscOn(host, out);
     expect(Object.keys(host.files())).toEqual([
       "a.mvs",
-      "deploy/compose.yaml",
-      "deploy/copy/compose.yaml",
+      ...[...filesIn("deploy"), "deploy/copy/compose.yaml"].sort(),
       "deploy/test/mine.txt",
     ]);
   });
@@ -167,7 +171,7 @@ describe("--out", () => {
     await milvuscOn(host, [...out, "--target", "k8s"]);
     const before = Object.keys(host.files());
     await milvuscOn(host, ["build", "b.mvs", "--target", "compose", "--out", "deploy"]);
-    expect(Object.keys(host.files())).toEqual([...before, "deploy/compose.yaml"].sort());
+    expect(Object.keys(host.files())).toEqual([...before, ...filesIn("deploy")].sort());
     await milvuscOn(host, [
       "build",
       "a.mvs",
@@ -210,7 +214,7 @@ describe("--out", () => {
       let count = 0;
       const ran = await milvuscOn(host, out);
       expect(ran).toMatchObject({ exit: 1, files: other });
-      expect(ran.errors).toMatch(/^.*\nmilvusc: \S+compose\.yaml: the disk is full\n$/);
+      expect(ran.errors).toMatch(/^.*\nmilvusc: \S+\.yaml: the disk is full\n$/);
     }
   });
 
@@ -315,7 +319,11 @@ describe("--out", () => {
   test("--stage writes the files of the folder elsewhere, and replaces nothing", async () => {
     const host = createMemoryHost({ files: { "a.mvs": dev } });
     const staged = await milvuscOn(host, [...out, "--stage", "far/next"]);
-    expect(Object.keys(staged.files)).toEqual(["a.mvs", "far/next/compose.yaml"]);
+    expect(Object.keys(staged.files)).toEqual([
+      "a.mvs",
+      "far/next/compose.yaml",
+      "far/next/data-check.yaml",
+    ]);
     const { files } = await milvuscOn(host, out);
     expect(files["deploy/compose.yaml"]).toBe(files["far/next/compose.yaml"]);
     expect((await milvuscOn(host, [...out, "--stage", "deploy"])).exit).toBe(2);

@@ -10,12 +10,16 @@ const build = (text: string, ...words: string[]) =>
   milvusc(["build", ...words], { files: { "cluster.mvs": text } });
 
 describe.each(targets)("%s", (target) => {
-  test("each command in the headers and after `Next:` names the context", async () => {
+  test("each command in the headers, in the steps and after `Next:` names the context", async () => {
     const { files, errors } = await build(program(target, backup, { mode: "distributed", block }));
     const yaml = Object.keys(files).filter((name) => name.endsWith(".yaml"));
     const headers = yaml.map((name) => files[name].split("\n\n")[0]);
 
-    const printed = [errors.split("\nNext:")[1], ...headers].join("\n");
+    const printed = [
+      errors.split("\nNext:")[1],
+      ...headers,
+      files[Object.keys(files).find((name) => name.endsWith(".txt"))],
+    ].join("\n");
     const starts = printed.match(/\b(?:kubectl|docker|(?<!target )helm) (?!repo)\S+ \S+/g);
     expect(starts.length).toBeGreaterThan(3);
     expect(starts.filter((start) => !start.endsWith("context 'admin@prod'"))).toEqual([]);

@@ -13,7 +13,7 @@ async function started(folder: string, files = {}, kind = "standalone") {
   const host = { ...createMemoryHost({ files }), cwd: `/work/${folder}` };
   const text = (await milvuscOn(host, ["init", kind])).files[`${folder}/cluster.mvs`] ?? "";
   const ran = await milvusc([...build, "."], { files: { "cluster.mvs": text } });
-  expect(ran.errors).toMatch(/^.*\nwrote compose.yaml\n/);
+  expect(ran.errors).toMatch(/^.*\nwrote compose.yaml, /);
   expect(text).toContain(`cluster dev ${kind} <`);
   return parse(ran.files["compose.yaml"] ?? "", { merge: true });
 }
@@ -108,9 +108,9 @@ describe("the next steps", () => {
     const files = { "cluster.mvs": program('authorization on { root secret "root" }') };
     const first = await milvusc(words, { files });
     const text = first.errors.split("\nNext:\n")[1];
-    expect(text).toContain(`  Run:    milvusc apply --target ${target} --out 'my db'\n`);
-    expect(text).toMatch(/ {4}First: {2}cd 'my db'\n.* {2}Status: kubectl [^\n]+\n$/s);
-    expect(text).toContain(`  Start:  ${start}`);
+    expect(text).toContain(`  Run:      milvusc apply --target ${target} --out 'my db'\n`);
+    expect(text).toMatch(/ {2}By hand: {2}see my db\/install-milvus.txt\n$/);
+    expect(first.files["my db/install-milvus.txt"]).toContain(`\nStart:  ${start}`);
     expect(text.match(/create namespace a|create secret generic root|milvusc apply/g)).toEqual([
       "create namespace a",
       "create secret generic root",
@@ -129,15 +129,44 @@ describe("the next steps", () => {
         return await milvusc(["build", "--target", target, "--out", "."], { files });
       };
       const local = await built("127.0.0.1:19531");
-      const [, service] = /Connect: http:\/\/([\w-]+)\.a:19531, /.exec(local.errors);
-      expect(local.errors).toContain(
-        `kubectl --namespace a port-forward service/${service} 19531\n`,
-      );
-      expect(local.errors).toContain("`clients namespace NAME { to client }`");
+      const [, service] = /Connect: +http:\/\/([\w-]+)\.a:19531, /.exec(local.errors);
+      const steps = local.files["install-milvus.txt"];
+      expect(steps).toContain(`kubectl --namespace a port-forward service/${service} 19531\n`);
+      expect(steps).toContain("`clients namespace NAME { to client }`");
       const open = await built("19531");
       for (const { errors } of [local, open])
         expect(linesWith(errors, `//${service}.a:19531, `)).toMatchSnapshot();
       expect((await built("off")).errors).toMatch(/Connect: (?!.*http).*`expose client 19530`/);
+    },
+  );
+
+  test.each(["compose", "k8s", "helm", "operator"])("fit on 15 rows on %s", async (target) => {
+    const text =
+      "cluster prod distributed < milvus 2.6.28; querynode x2; proxy x2; storage pulsar,minio(4),etcd(3) >";
+    const host = createMemoryHost({ files: { "cluster.mvs": text } });
+    const terminal = { ...host, errors: { ...host.errors, columns: 80 } };
+    const { errors } = await milvuscOn(terminal, ["build", "--target", target, "--out", "deploy"]);
+    const rows = errors.trimEnd().split("\n");
+    expect(rows.length).toBeLessThanOrEqual(15);
+    expect(rows.filter((row) => row.length > 80)).toEqual([]);
+  });
+
+  test.each(["k8s", "helm", "operator"])(
+    "name the Ingress and its Secret on %s",
+    async (target) => {
+      const errorsWith = async (more: string) => {
+        const block = `out "."; ingress "milvus.example.com" { class nginx; tls secret edge-cert }; ${more}`;
+        const text = program(
+          `authorization on { root generated secret root }; target ${target} { ${block} }`,
+        );
+        return (await milvusc(["build"], { files: { "cluster.mvs": text } })).errors;
+      };
+      expect(await errorsWith("")).toMatch(
+        /create secret tls edge-cert .*Run: .*Through the Ingress: milvus\.example\.com\n/s,
+      );
+      const issued = await errorsWith('annotate ingress "cert-manager.io/cluster-issuer" "public"');
+      expect(issued).toContain("Run: ");
+      expect(issued).not.toContain("edge-cert");
     },
   );
 
@@ -155,12 +184,11 @@ describe("the next steps", () => {
       return [first.errors, (await milvusc(["build"], { files })).errors];
     };
 
-    test("have the set-up once, and after a change only the command that applies it", async () => {
+    test("show only the command that applies the files", async () => {
       const [first, second] = await builds("config { log.level debug }");
-      for (const step of [/helm repo add/g, /port-forward/g, /preStop/g])
-        expect(first.match(step)).toHaveLength(1);
+      expect(first).not.toMatch(/helm repo add|port-forward|preStop/);
       expect(second).toMatch(
-        /\nNext, for cluster b:\n {2}Run: +milvusc apply --cluster b\n.*\n.*cd b\n.*helm upgrade .*\n$/,
+        /\nNext, for cluster b:\n {2}Run: +milvusc apply --cluster b\n {2}By hand: +see b\/\S+\n$/,
       );
       expect(second).not.toContain("patch");
       expect(second.match(/^\d+ warning/gm)).toHaveLength(1);
@@ -168,7 +196,7 @@ describe("the next steps", () => {
 
     test("repeat a patch that has changed", async () => {
       const [, second] = await builds("querynode { stop-timeout 10m }");
-      expect(second).toMatch(/Then: .* patch deployment b-milvus-querynode .*:600/);
+      expect(second).toMatch(/ patch deployment b-milvus-querynode .*:600/);
       expect(second).not.toContain("preStop");
     });
 

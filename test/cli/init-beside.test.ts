@@ -23,7 +23,7 @@ test.each([
     files: { "docker-compose.yml": application },
   });
   expect(files["docker-compose.yml"]).toBe(application);
-  expect(files["cluster.mvs"]).toContain("project shop\n");
+  expect(files["cluster.mvs"]).toContain("project shop //");
 
   const [include, ...ofService] = errors.match(/^ {2}.*\n/gm);
   const edited = include.trimStart() + application + ofService.map((line) => `  ${line}`).join("");

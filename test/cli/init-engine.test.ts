@@ -28,7 +28,5 @@ test.each([
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 
   const { files } = await milvusc(["init"], { variables: { PATH: folder } });
-  expect(files["cluster.mvs"].match(/quick-start on|interval 4s/g)).toEqual([
-    isQuick ? "quick-start on" : "interval 4s",
-  ]);
+  expect(files["cluster.mvs"].includes("quick-start on")).toBe(isQuick);
 });

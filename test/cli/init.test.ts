@@ -17,6 +17,8 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     expect(ran).toMatchObject({ exit: 0, output: "" });
     const text = ran.files["cluster.mvs"];
     expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
+    // The operator's object store needs three more lines.
+    expect(text.split("\n").length - 1).toBeLessThanOrEqual(target === "operator" ? 26 : 24);
     const checked = await milvusc(["check", "--strict", "cluster.mvs"], { files: ran.files });
     expect(checked).toMatchObject({ exit: 0, errors: "" });
     const built = await milvusc(["build"], { files: ran.files });
@@ -34,7 +36,7 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
       // The first program must run on any laptop, and Docker refuses more cores than the machine has.
       expect(built.files["compose.yaml"]).not.toContain("cpus:");
     } else
-      expect(built.errors).toMatch(
+      expect(built.files["deploy/install-milvus.txt"]).toMatch(
         /Start: .*Wait: +kubectl --namespace work-milvus .*port-forward/s,
       );
   });
@@ -62,8 +64,8 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(text).toMatch(/^ {2}environment production$.*^ {2}authorization on \{ root generated/ms);
     expect(text).not.toMatch(/^[^/\n]*\ballow /m);
     expect(text).not.toContain("maxInterval");
-    expect(text).not.toContain("dmlChannelNum");
-    expect(text).not.toContain("UpdateNextTargetInterval");
+    expect(text).not.toContain("tuning");
+    expect(/^ {4}clients namespace work \{ to client \}$/m.test(text)).toBe(target !== "compose");
     expect(text).not.toMatch(/sync on|heal on|version 3\.5/);
     const hasGoal = mode === "distributed" && target !== "compose";
     expect(/^ {2}survive host$/m.test(text)).toBe(hasGoal);
@@ -77,7 +79,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     else expect(checked.errors).toBe("");
 
     const { errors } = await milvusc(["build"], { files });
-    expect(errors).toMatch(/Next:\n(?: {2}Needs .*\n(?: {4}.*\n)*)? {2}Run: +milvusc apply\n/);
+    expect(errors).toMatch(/Next:\n(?: {2}Needs: .*\n(?: {4}.*\n)*)? {2}Run: +milvusc apply\n/);
     expect(linesWith(errors, "Connect: ")).toMatchSnapshot();
   });
 
@@ -95,6 +97,50 @@ test("the default is a standalone for Compose", async () => {
   expect(files["cluster.mvs"]).toBe(starter("standalone", "compose", "work"));
 });
 
+test("`--as test` writes one container on a free port, and has no finding", async () => {
+  const { files } = await milvusc(["init", "--as", "test"]);
+  const text = files["cluster.mvs"];
+  expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
+  expect(await milvusc(["check", "--strict"], { files })).toMatchObject({ exit: 0, errors: "" });
+  const built = (await milvusc(["build"], { files })).files["ci/compose.yaml"];
+  expect(built).toMatch(/^# Size: +1 container,.*"127\.0\.0\.1::19530"/ms);
+});
+
+describe("`tuning small`", () => {
+  const generate = async (body: string, target: string) => {
+    const files = { "cluster.mvs": `cluster a standalone < milvus 2.6.27; ${body} >` };
+    return (await milvusc(["build", "--target", target], { files })).output.replace(/^#.*\n/gm, "");
+  };
+  const keys = "rootCoord.dmlChannelNum 2; queryCoord.UpdateNextTargetInterval 2";
+
+  test.each([
+    ["compose", "", "healthcheck { interval 4s; retries 23 }"],
+    ["compose", "target compose { quick-start on }", ""],
+    ...["k8s", "helm", "operator"].map((name) => [
+      name,
+      "",
+      "healthcheck { interval 2s; retries 45 }",
+    ]),
+  ])("gives what the starters of 0.19 spelled out: %s %s", async (target, block, checks) => {
+    const tuned = await generate(`tuning small\n${block}`, target);
+    expect(tuned).toContain("dmlChannelNum: 2");
+    expect(tuned).toBe(await generate(`config { ${keys} }\n${checks}\n${block}`, target));
+  });
+
+  test("yields to `config` and `healthcheck`", async () => {
+    const own = "config { rootCoord.dmlChannelNum 4 }; healthcheck { interval 7s }";
+    expect(await generate(`tuning small; ${own}`, "compose")).toMatch(
+      /dmlChannelNum: 4\n.*interval: 7s/s,
+    );
+  });
+
+  test("is reported in production, where the fix turns it off", async () => {
+    const text = "cluster a standalone < milvus 2.6.27; environment production; tuning small >";
+    const { errors } = await milvusc(["check"], { files: { "cluster.mvs": text } });
+    expect(errors).toMatch(/\[few-channels\].*tuning off/s);
+  });
+});
+
 test("an unknown target writes nothing", async () => {
   const { exit, files, errors } = await milvusc(["init", "--target", "kubernetes"]);
   expect([exit, files, errors]).toEqual([2, {}, expect.stringContaining("k8s")]);
@@ -108,7 +154,7 @@ test.each([
   ["milvus", "milvus"],
   ["a".repeat(80), `${"a".repeat(56)}-milvus`],
 ])("the project %s gets the namespace %s", (project, namespace) => {
-  expect(starter("standalone", "helm", project)).toContain(`    namespace ${namespace}\n`);
+  expect(starter("standalone", "helm", project)).toContain(`    namespace ${namespace} //`);
 });
 
 test("does not overwrite", async () => {

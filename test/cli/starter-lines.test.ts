@@ -7,10 +7,8 @@ import { milvusc } from "../support/command-line.ts";
 const rawSetting =
   /(?<=^|[{;] | {2})(?:[a-z]\w*(?:\.\w+)+|[A-Z][A-Z_]+|sync|heal|copies|management|stop-timeout) [^;}\n]+;?/gm;
 
-/** Keys that are a size or a price in CPU. Only `survive` says how many loaded copies are needed. */
-const isChoice = (setting, text) =>
-  /^(?:rootCoord.dmlChannelNum|queryCoord.UpdateNextTargetInterval) /.test(setting) ||
-  (setting.startsWith("copies") && !text.includes("survive"));
+/** Only `survive` says how many loaded copies are needed. */
+const isChoice = (setting, text) => setting.startsWith("copies") && !text.includes("survive");
 
 async function judge(text) {
   const files = { "cluster.mvs": text };
@@ -25,12 +23,12 @@ const starters = ["compose", "k8s", "helm", "operator"].flatMap((target) =>
 );
 
 describe.each(starters)("%s, %s, %s", (target, mode, environment) => {
-  const text = starter(mode, target, "shop", environment).replace(/^ *\/\/.*\n/gm, "");
+  const text = starter(mode, target, "shop", environment).replace(/ *\/\/.*/g, "");
 
   test("a finding leads to each raw setting", async () => {
     const settings = text.match(rawSetting) ?? [];
-    // The defaults are all that a standalone instance needs in production.
-    expect(settings.length === 0).toBe(mode === "standalone" && environment === "production");
+    // Only a distributed cluster in production needs more than the defaults.
+    expect(settings.length > 0).toBe(mode === "distributed" && environment === "production");
 
     const usual = await judge(text);
     for (const setting of settings.filter((candidate) => !isChoice(candidate, text))) {

@@ -68,10 +68,10 @@ test("remove the only cluster: removing", async () => {
   expect((await run("milvusc build")).errors).toMatch(naming("removing"));
 });
 
-test("the header's lines for a restore: moving-data", async () => {
+test("the steps of a restore: moving-data", async () => {
   const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret dumps } }';
   const { read } = await builtFolder(standalone(backup, compose));
-  expect(read("compose.yaml")).toMatch(naming("moving-data"));
+  expect(read("install-milvus.txt")).toMatch(naming("moving-data"));
 });
 
 test("a first build names the address of the WebUI", async () => {

@@ -1,4 +1,4 @@
-/** Backups to a folder, with the commands that the manual and the header of compose.yaml print. */
+/** Backups to a folder, with the commands that the manual and install-milvus.txt print. */
 import { expect, test } from "vitest";
 import { openJourney } from "./cluster.ts";
 import { backupPrograms } from "./programs.ts";
@@ -9,12 +9,12 @@ const list = async () => (await cluster.shell("sh backup.sh list")).trim().split
 let withRows = [];
 let savedRows = 0;
 
-test("the header's line for cron makes a backup", async () => {
+test("the generated line for cron makes a backup", async () => {
   cluster.write("cluster.mvs", programs.first);
   await cluster.apply();
   await cluster.fill();
 
-  const [, line] = /^# *0 2 \* \* \* (.*)/m.exec(cluster.read("compose.yaml"));
+  const [, line] = /^ *0 2 \* \* \* (.*)/m.exec(cluster.read("install-milvus.txt"));
   cluster.write("../cron", line.replace("FOLDER", cluster.folder));
   await cluster.shell(
     `cd /; env -i HOME="$HOME" PATH=/usr/local/bin:/usr/bin:/bin DOCKER_HOST="$DOCKER_HOST" sh ${cluster.home}/cron`,

@@ -1,4 +1,4 @@
-/** The backup to a bucket and the restore drill work as the header of compose.yaml prints them. */
+/** The backup to a bucket and the restore drill work as install-milvus.txt prints them. */
 import { expect, test } from "vitest";
 import { openJourney } from "./cluster.ts";
 import { productionValues, restorePrograms } from "./programs.ts";
@@ -12,8 +12,8 @@ test("a copy gets all rows, and the original is not touched", async () => {
   cluster.write(".env", `${productionValues}S3_ACCESSKEY=minioadmin\nS3_SECRETKEY=minioadmin\n`);
   await cluster.apply();
   await cluster.fill();
-  const [before, header] = [await cluster.instances(), cluster.read("compose.yaml")];
-  const printed = (pattern) => pattern.exec(header)[0];
+  const [before, steps] = [await cluster.instances(), cluster.read("install-milvus.txt")];
+  const printed = (pattern) => pattern.exec(steps)[0];
 
   const backup = (await cluster.shell(printed(/(?<=cd FOLDER && ).*/))).trim().split("\n").at(-1);
   const copy = `${cluster.name}-new`;

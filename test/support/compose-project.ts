@@ -48,7 +48,9 @@ function writeBelow(folder: string, path: string, text: string): void {
 export function withExtended(services, files) {
   const entries = Object.entries(services).map(([name, { extends: base, ...own }]) => {
     const file = files.find(({ path }) => path === base?.file);
-    return [name, { ...(file && parse(file.text).services[base.service]), ...own }];
+    const scripts = file && parse(file.text).services[base.service];
+    const environment = scripts?.environment && { ...scripts.environment, ...own.environment };
+    return [name, { ...scripts, ...own, ...(environment && { environment }) }];
   });
   return Object.fromEntries(entries);
 }

@@ -9,7 +9,12 @@ import { compileText } from "./compile.ts";
 
 export function documentsOf(program, name) {
   const [resolved] = compileText(program).resolved;
-  const files = targets.find((one) => one.name === name).emit(resolved);
+  const files = targets
+    .find((one) => one.name === name)
+    .emit(
+      resolved,
+      name === "compose" && !program.includes("data-check-script") ? "stream" : "files",
+    );
   return files.flatMap((file) => (file.kind === "yaml" ? file.documents.map(plain) : []));
 }
 

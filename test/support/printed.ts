@@ -9,6 +9,12 @@ export function linesWith(text: string, value: string | RegExp): string {
   return lines.map((line) => line.trim()).join("\n");
 }
 
+/** Returns the main file of a build, followed by the steps beside it as comments, as standard output has them. */
+export function withSteps(files: readonly { path: string; text: string }[]): string {
+  const steps = files.find(({ path }) => path.endsWith("install-milvus.txt"))?.text ?? "";
+  return (files[0]?.text ?? "") + steps.replace(/^(?=[^#\n])/gm, "# ");
+}
+
 export function lastLineOf(text: string): string {
   return text.trimEnd().split("\n").at(-1) ?? "";
 }

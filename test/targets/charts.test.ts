@@ -1,4 +1,5 @@
 /** What Helm and the operator get for real platforms. test/oracles/charts checks the same on what they install. */
+
 import { describe, expect, test } from "vitest";
 import { produce } from "../../src/compiler/emit/produce.ts";
 import type { Form, Target } from "../../src/compiler/emit/target.ts";
@@ -6,6 +7,7 @@ import { helm } from "../../targets/helm/target.ts";
 import { leftovers } from "../../targets/operator/leftovers.ts";
 import { operator } from "../../targets/operator/target.ts";
 import { linesWith } from "../review/lines.ts";
+import { withSteps } from "../support/printed.ts";
 import { find, parse, resolveText, type Tree } from "./k8s/manifests.ts";
 
 const backup =
@@ -15,9 +17,8 @@ const role = "arn:aws:iam::123456789012:role/m";
 
 function built(target: Target, body: string, block = "", form: Form = "files") {
   const one = resolveText(`cluster p distributed < ${body}\n target ${target.name} { ${block} } >`);
-  const texts = produce(one, target, { toolVersion: "0", form })
-    .filter(({ path }) => path.endsWith(".yaml"))
-    .map(({ text }) => text);
+  const files = produce(one, target, { toolVersion: "0", form });
+  const texts = files.filter(({ path }) => path.endsWith(".yaml")).map(({ text }) => text);
   const [main, ...objects] = texts.flatMap(parse);
   const values = (field: string) => main.spec?.dependencies[field]?.inCluster?.values;
   const subcharts = {
@@ -29,7 +30,7 @@ function built(target: Target, body: string, block = "", form: Form = "files") {
   return {
     main,
     objects,
-    text: texts[0],
+    text: withSteps(files),
     /** Roles and subcharts, by their sections in the Helm chart. */
     sections: target === helm ? main : { ...main.spec.components, ...subcharts },
     names: (wanted: string) =>
@@ -233,7 +234,7 @@ describe("helm", () => {
     for (const said of [reports, text]) expect(said).toContain("--server-side=false");
   });
 
-  test("says in the header what the values cannot hold", () => {
+  test("says in the header and the steps what the values cannot hold", () => {
     const { text } = built(helm, backup, "release r; namespace n; chart 5.0.19");
     expect(text).toContain("# milvusc:place release=r namespace=n chart=5.0.19\n");
     expect(linesWith("network-policies.yaml  #", text)).toMatchSnapshot();

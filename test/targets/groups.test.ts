@@ -178,8 +178,10 @@ test.each([
 
 test("the Compose file defines each anchor before it uses it", async () => {
   const { host } = await built(program(`querynode; ${hot}; ${cold}`));
-  const { services } = parse(host.files()["o/compose.yaml"], { merge: true, maxAliasCount: -1 });
-  expect(services["querynode-hot"].command.slice(-2)).toEqual(["run", "querynode"]);
+  const read = (name) =>
+    parse(host.files()[`o/${name}`], { merge: true, maxAliasCount: -1 }).services;
+  const base = read("compose.yaml")["querynode-hot"].extends.service;
+  expect(read("data-check.yaml")[base].command.slice(-2)).toEqual(["run", "querynode"]);
 });
 
 const alike = (name: string, mark = "", count = "x2") =>

@@ -40,12 +40,45 @@ test.each([
   "storage woodpecker, minio(4) { sync on; heal on }, etcd(3)",
   "",
 ])(
-  "the Compose file has its defaults once, and its declarations before the script: %s",
+  "the Compose file has its defaults once, and shows the cluster before any long script: %s",
   async (body) => {
     const [{ text }] = await filesOf("compose", body);
     expect(text.match(/restart: unless-stopped|driver: json-file/g)).toHaveLength(2);
-    expect(Object.keys(parse(text, { merge: true })).at(-1)).toBe("services");
-    expect(text).toMatch(/^# Script: .*data check.*data-check-script extends/m);
+    expect(text.split("\n").length).toBeLessThan(450);
+    const scripts = Object.values(parse(text, { merge: true }).services).flatMap(
+      ({ command = [], entrypoint = [], environment: { HAPROXY_CFG, ...variables } = {} }) => [
+        ...command,
+        ...entrypoint,
+        ...Object.values(variables),
+      ],
+    );
+    expect(scripts.filter((script) => script.split("\n").length > 20)).toEqual([]);
+
+    const [single] = await filesOf(
+      "compose",
+      `${body}\ntarget compose { data-check-script inline }`,
+    );
+    expect(single.text.split("\n").indexOf("services:")).toBeLessThan(50);
+    const names = Object.keys(parse(single.text, { merge: true }).services);
+    const carriers = names.filter((name) => parse(text, { merge: true }).services[name].extends);
+    expect(names.slice(-carriers.length)).toEqual(carriers);
+  },
+);
+
+test.each(["compose", "k8s", "helm", "operator"])("%s: the header is short", async (target) => {
+  const [{ text }] = await filesOf(target, "storage pulsar, minio(4), etcd(3); proxy x2");
+  const lines = text.slice(0, text.indexOf("\n\n")).split("\n");
+  expect(lines.filter((line) => !line.startsWith("# milvusc:")).length).toBeLessThanOrEqual(8);
+});
+
+test.each(["compose", "k8s", "helm", "operator"])(
+  "%s: the header warns if Milvus can't read the root password",
+  async (target) => {
+    const headerOf = async (version: string) =>
+      (await filesOf(target, 'storage pulsar; authorization on { root secret "root" }', version))[0]
+        .text;
+    expect(await headerOf("2.4.6")).toContain('starts with the root password "Milvus"');
+    expect(await headerOf("2.4.7")).not.toContain('"Milvus"');
   },
 );
 

@@ -65,11 +65,11 @@ test("explain shows the variable that sets Milvus' own timeout", async () => {
   expect(output).toMatch(/1h6m40s.*from .*COMMON_GRACEFULSTOPTIMEOUT:/s);
 });
 
-test("Helm's header patches each role to its own time", async () => {
+test("Helm's steps patch each role to its own time", async () => {
   const { errors, files } = await built("querynode { stop-timeout 20m }", "helm");
   expect(linesWith(/^note/, errors)).toMatchSnapshot();
-  expect(files["values.yaml"]).toMatch(/patch deployment p-milvus-querynode -p .*:1200}/);
-  expect(files["values.yaml"]).toMatch(/patch deployment .*p-milvus-proxy.* -p .*:60}/);
+  expect(files["install-milvus.txt"]).toMatch(/patch deployment p-milvus-querynode -p .*:1200}/);
+  expect(files["install-milvus.txt"]).toMatch(/patch deployment .*p-milvus-proxy.* -p .*:60}/);
 });
 
 test.each([

@@ -1,7 +1,8 @@
 /** Writes the files of a build, or shows how they differ from those in the folder. */
+import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import { masked } from "../../base/diagnostics/secrets/hide.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
-import { counted, uniqueBy } from "../../base/text/lists.ts";
+import { counted, listed, uniqueBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { unifiedDifference } from "../../base/text/unified-diff.ts";
 import { editedReason, readStamp } from "../../compiler/emit/stamp.ts";
@@ -107,8 +108,17 @@ export function write(host: Host, folder: string, states: readonly FileState[]):
 
 const listLimit = 6;
 
-/** A line for each file, or a count where many have the same outcome. A kept file always has its line and reason. */
-function summaryOf({ paths }: Host, folder: string, states: readonly FileState[]): string {
+/**
+ * A line for each file, or a count where many have the same outcome. A kept file always has its line and reason. The
+ * files of a new folder share one line.
+ */
+function summaryOf({ paths, errors }: Host, folder: string, states: readonly FileState[]): string {
+  const isNewFolder = states.every(({ state, path }) => state === "new" && !path.includes("/"));
+  if (isNewFolder && states.length > 0 && states.length <= listLimit) {
+    const names = states.map(({ path }, index) => (index === 0 ? paths.join(folder, path) : path));
+    return `${wrapLine(`wrote ${listed(names)}`, errors, 2)}\n`;
+  }
+
   const lines = [...Map.groupBy(states, ({ state }) => verbs[state])].flatMap(([verb, all]) =>
     all.length > listLimit && verb !== verbs.kept
       ? `${verb} ${all.length} files in ${folder}\n`

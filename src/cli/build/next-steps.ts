@@ -1,7 +1,11 @@
 /** Ends a build with what the user does next. Each target knows its own steps. */
 
+import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
+import type { Host } from "../../base/host/host.ts";
 import { pathWord } from "../../base/text/shell.ts";
+import { stepsFileName } from "../../compiler/emit/artifact.ts";
 import { describeSize } from "../../compiler/emit/produce.ts";
+import { wideLabel } from "../../compiler/emit/steps.ts";
 import type { Target } from "../../compiler/emit/target.ts";
 import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
@@ -11,7 +15,7 @@ import { joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts"
 import type { Difference } from "../../review/changes/difference.ts";
 import { stepsOfApply } from "../../review/changes/guards.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
-import type { NewFiles } from "../../review/guard/file-states.ts";
+import type { FileState, NewFiles } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
@@ -59,7 +63,7 @@ export async function nextSteps(
       hasNewAddress: differences.some(({ changes }) =>
         changes.some(({ code }) => addressKinds.includes(code)),
       ),
-      earlierText: states[0]?.before,
+      earlierText: joinEarlierTexts(states),
       changedFiles: changed.map(({ path }) => basename(path)),
       includedBy,
       variables: joinEnvFiles(readEnvFiles(main, includedBy, (path) => contentOf(host, path)))
@@ -77,7 +81,7 @@ export async function nextSteps(
       ? `, with ${target}`
       : "";
     const title = `Next${ofCluster}${withTarget}:`;
-    lines.push("", title, ...steps.map((step) => `  ${step}`));
+    lines.push("", title, ...steps.map((step) => wrapStep(`  ${step}`, host)));
   }
   const standby = all.find(({ states }) =>
     states.some(({ path, state }) => state === "new" && path.endsWith("standby.py")),
@@ -89,10 +93,23 @@ export async function nextSteps(
   if (areMany && added.some((output) => !findInstaller(call, output)))
     lines.push(
       "",
-      "Next: run `milvusc apply --cluster NAME`, or use the commands at the top of each cluster's generated " +
+      "Next: run `milvusc apply --cluster NAME`. To start a cluster by hand, see the top of its generated " +
         `file, such as ${added[0]?.main}`,
     );
   return lines;
+}
+
+/** Breaks a long step between words, below its label. A command stays on one line, so that it can be copied. */
+function wrapStep(line: string, host: Host): string {
+  const isCommand = /\b(?:milvusc|kubectl|helm|docker|git) /.test(line.replace(/`.*?`/g, ""));
+  return isCommand ? line : wrapLine(line, host.errors, 2 + wideLabel);
+}
+
+/** Returns the earlier main file with its steps. Up to milvusc 0.19, those were in its header. */
+function joinEarlierTexts(states: readonly FileState[]): string | undefined {
+  const main = states[0]?.before;
+  const steps = states.find(({ path }) => path.endsWith(stepsFileName))?.before;
+  return main === undefined || steps === undefined ? main : main + steps;
 }
 
 /** Returns what a new cluster needs. Compose reserves nothing, so it gets a line only if Milvus has a size. */

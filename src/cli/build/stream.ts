@@ -1,4 +1,5 @@
 /** `build` without `--out`: one file to standard output. */
+import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import type { Host } from "../../base/host/host.ts";
 import type { Built } from "../../index.ts";
 import { exitCodes, UsageError } from "../command.ts";
@@ -26,10 +27,11 @@ export async function writeOutput(
     rest.length > 0
       ? `${others} ${rest.length === 1 ? "was" : "were"} not written. Use --out DIR to write all files.`
       : "to write the files into a folder and see how to start the cluster, add --out DIR.";
+  const wrap = (line: string): string => wrapLine(line, host.errors, 8);
   const lines = [
-    accessLine(target.reach(resolved, "stream"), resolved.deployment),
+    wrap(accessLine(target.reach(resolved, "stream"), resolved.deployment)),
     ...(target.prerequisites?.(resolved) ?? []),
-    main.leftOut ?? `Files:  ${files}`,
+    main.leftOut ?? wrap(`Files:  ${files}`),
   ];
   host.writeError(`${lines.join("\n")}\n`);
   return exitCodes.success;

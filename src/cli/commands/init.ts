@@ -5,7 +5,7 @@ import type { Fit } from "../application-starter.ts";
 import { type Call, type Command, environmentOption, exitCodes, targetOption } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
 import { projectName } from "../project-name.ts";
-import { starter, starterModes } from "../starters.ts";
+import { isForIntegrationTests, starter, starterModes } from "../starters.ts";
 import { writeAll } from "../write.ts";
 
 const fileName = "cluster.mvs";
@@ -13,7 +13,10 @@ const fileName = "cluster.mvs";
 export const init: Command = {
   name: "init",
   summary: `create a commented starter file, ${fileName}`,
-  usage: ["[--target NAME] [--as production]", "distributed [--target NAME] [--as production]"],
+  usage: [
+    "[--target NAME] [--as test|production]",
+    "distributed [--target NAME] [--as test|production]",
+  ],
   about: [
     `Creates ${fileName} in the current folder, unless the file already exists. A \`standalone\` cluster runs ` +
       "Milvus in one process, and a `distributed` cluster runs a separate process for each role.",
@@ -32,13 +35,15 @@ export const init: Command = {
     {
       ...environmentOption,
       summary:
-        "use `production` to add authentication, generated passwords, resource sizes and replicas",
+        "use `production` to add authentication, generated passwords, resource sizes and replicas, or `test` " +
+        "for a temporary Milvus in one container",
     },
   ],
   examples: {
     "create a standalone cluster": "milvusc init",
     "create a small distributed cluster": "milvusc init distributed",
     "create a cluster for production": "milvusc init --as production",
+    "create a temporary Milvus for your tests": "milvusc init --as test",
     "start on Kubernetes, with plain manifests": "milvusc init --target k8s",
     "start with values for the Helm chart": "milvusc init --target helm",
   },
@@ -56,17 +61,21 @@ async function writeProgram(call: Call): Promise<number> {
   const mode = starterModes.find((one) => one === operands[0]) ?? "standalone";
   const target = namedTargets(call).at(-1)?.name ?? "compose";
   const plain = starter(mode, target, projectName(host), call.value("as"));
-  const fit = target === "compose" ? await fitToFolder(call, plain) : undefined;
+  const isTemporary = isForIntegrationTests(mode, target, call.value("as"));
+  const fit = target === "compose" && !isTemporary ? await fitToFolder(call, plain) : undefined;
   const project = fit?.project ?? projectName(host);
   const hasOldEngine =
     target === "compose" && lacksStartInterval(await readEngineVersion(call, project));
   const text = starter(mode, target, project, call.value("as"), fit?.place, hasOldEngine);
 
   writeAll(host, [{ path, before: undefined, after: text }]);
-  host.writeError(
-    `created ${fileName}. ${fit?.advice.join("\n") ?? "Next, run `milvusc apply`"}\n`,
-  );
-  for (const line of await describeStarter(text, target)) host.writeError(`${line}\n`);
+  const lines = [
+    `created ${fileName}`,
+    ...(await describeStarter(text, target)),
+    "",
+    ...(fit?.advice ?? ["Next, run `milvusc apply` to start Milvus."]),
+  ];
+  host.writeError(`${lines.join("\n")}\n`);
   return exitCodes.success;
 }
 

@@ -147,6 +147,7 @@ async function finish(
   const rest = request.plan.isBrief && !adoption ? aboutTheRest(file, imported) : "";
   const written = [aboutProgram(file, program), ...aboutEdit(files)].join(", ");
   host.writeError(`\n${rest}${written}\n${others.map(writtenLine).join("")}`);
+  if (adoption) host.writeError(`\n${aboutComparison(file, adoption.hasParent, scriptName)}\n`);
   if (built !== undefined) {
     const main = host.paths.join(request.plan.paths?.folder ?? ".", built.folder, "compose.yaml");
     ignoreDataFolders(host, { resolved: built.resolved, target: "compose", main });
@@ -207,6 +208,18 @@ function aboutProgram({ name, isWritten, existing, isEdited }: ProgramFile, text
     `warning: ${name} already exists and wasn't overwritten. It differs from this import, ` +
     "so the report may not apply to it. The script will first check that it keeps your data."
   );
+}
+
+/** Returns the step after an import that changes nothing: the files may differ from what is running. */
+function aboutComparison({ name }: ProgramFile, hasParent: boolean, script?: string): string {
+  const next = "Next, compare the cluster file with the running cluster. This changes nothing:";
+  if (script !== undefined) return `${next}\n  sh ${pathWord(script)}`;
+  if (hasParent)
+    return (
+      "Next, run this import again with `--script compare.sh`. That script compares the cluster file with the " +
+      "running cluster, and changes nothing."
+    );
+  return `${next}\n  milvusc apply ${name === defaultName ? "" : `${pathWord(name)} `}--plan`;
 }
 
 function aboutEdit(files: readonly EditedFile[]): readonly string[] {

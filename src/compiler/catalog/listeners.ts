@@ -28,7 +28,7 @@ import { valuesByKey } from "./data-names.ts";
 import { isTrue } from "./keys/values.ts";
 import type { OwnKey } from "./outbound.ts";
 import { exposableEndpoints, productOf } from "./products.ts";
-import { managementSwitchOf } from "./version.ts";
+import { hasFeature, managementSwitchOf } from "./version.ts";
 
 type Use = Pick<Listener, "kind" | "protection">;
 
@@ -160,3 +160,8 @@ export const hostPortTable = once((deployment: Deployment): ReachTable => {
     client: { name, port },
   };
 });
+
+/** Whether Milvus starts with the well-known root password, although the cluster file gives it another. */
+export function ignoresRootPassword({ authorization, rootPassword, milvusVersion }: Deployment): boolean {
+  return authorization && rootPassword !== undefined && !hasFeature(milvusVersion, "rootPassword");
+}

@@ -79,6 +79,8 @@ export type Artifact =
       readonly header: readonly string[];
       readonly documents: readonly Yaml[];
       readonly leftOut?: OutputFile["leftOut"];
+      /** For a main file: the lines that say how to install and run the cluster without milvusc. */
+      readonly steps?: readonly string[];
     }
   | {
       readonly kind: "text";
@@ -100,11 +102,14 @@ export interface OutputFile {
 /** Prefix of the header line that records where the cluster's data is stored (model/data-line.ts). */
 export const dataTitle = "Data:   ";
 
+/** Has the `steps` of the main file beside it. On standard output, they are comments at the end. */
+export const stepsFileName = "install-milvus.txt";
+
 export function yamlFile(
   path: string,
   header: readonly string[],
   documents: readonly Yaml[],
-  leftOut?: string,
+  more: { readonly leftOut?: string | undefined; readonly steps?: readonly string[] } = {},
 ): Artifact {
-  return { kind: "yaml", path, header, documents, ...(leftOut !== undefined && { leftOut }) };
+  return { kind: "yaml", path, header, documents, ...more };
 }

@@ -48,7 +48,7 @@ export function restoreLines(
             "host names, node ports and prefixes.",
         ]
       : []),
-    `        2. Build the new cluster, and start it as its header describes: ${build}`,
+    `        2. Build the new cluster, and start it as the build describes: ${build}`,
     "        3. In that folder, restore a backup (an unknown name lists the backups): " +
       `${commandFor(`${deployment.name}/BACKUP`)}`,
     "        To migrate this cluster to another target and keep its name and port, see `milvusc explain moving-data`.",

@@ -5,16 +5,16 @@ import type { Target } from "./target.ts";
 
 /** All files of one cluster for one target. */
 export interface Emitted {
-  /** The comment lines at the top of the files. */
+  /** The comment lines at the top of the files, and the steps beside them. */
   readonly header: readonly string[];
   readonly documents: readonly unknown[];
 }
 
 /** Generates a deployment's files as data, without printing them. */
 export function emittedFor(resolved: Resolved, target: Target): Emitted {
-  const artifacts = target.emit(resolved);
+  const artifacts = target.emit(resolved, target.formToRead?.(resolved));
   return {
-    header: artifacts.flatMap(({ header }) => header),
+    header: artifacts.flatMap((one) => [...one.header, ...(("steps" in one && one.steps) || [])]),
     documents: artifacts.flatMap((one) => (one.kind === "yaml" ? one.documents.map(plain) : [])),
   };
 }

@@ -1,6 +1,31 @@
 /** Header comments for all formats. */
+import { ignoresRootPassword } from "../catalog/listeners.ts";
 import { noticeOf } from "../model/queries.ts";
 import type { Deployment } from "../model/schema.ts";
+import { stepsFileName } from "./artifact.ts";
+import type { Form } from "./target.ts";
+
+/** Returns where the steps of a main file are, as its header says it. */
+export function placeOfSteps(form: Form): string {
+  return form === "files" ? `in ${stepsFileName}` : "at the end of this file";
+}
+
+/** Returns the header's line for a cluster that takes more than one command to start. */
+export function startLine(form: Form): string {
+  const apply = form === "files" ? "run `milvusc apply`, or " : "";
+  return `Start:  ${apply}follow the steps ${placeOfSteps(form)}`;
+}
+
+/** Returns a warning if this Milvus can't read the root password that the cluster file gives it. */
+export function defaultPasswordLines(deployment: Deployment): readonly string[] {
+  if (!ignoresRootPassword(deployment)) return [];
+
+  const { milvusVersion } = deployment;
+  return [
+    `Note:   Milvus ${milvusVersion} first starts with the root password "Milvus". \`milvusc apply\` changes it. ` +
+      "If you start the cluster another way, log in as root and change it yourself.",
+  ];
+}
 
 /** Warnings suppressed with `allow`, with their reasons. */
 export function allowedLines({ allowances }: Deployment): readonly string[] {

@@ -3,8 +3,10 @@
  * healthy stores. With `service_started`, `restart` would stop it while etcd has no leader, and the next
  * Milvus would wait until the old session expires.
  */
+
 import type { Component, Deployment, Health } from "../model/schema.ts";
 import { hasQuickStart } from "../model/target-settings.ts";
+import { tunedChecks } from "../model/tuning.ts";
 
 /** As in Milvus' official Compose file. */
 export const seldomCheck = { intervalSeconds: 30, retries: 3 } as const;
@@ -16,12 +18,23 @@ export function startIntervalOf(deployment: Deployment): string | undefined {
 
 /** Returns the deployment with the times that its containers have on Compose. */
 export function withQuickStart(deployment: Deployment): Deployment {
-  if (!hasQuickStart(deployment)) return deployment;
+  if (!hasQuickStart(deployment)) return withTunedChecks(deployment);
 
   const components = deployment.components.map((component) => ({
     ...withQuickElection(component),
     health: withSeldomCheck(component.health),
   }));
+  return { ...deployment, components };
+}
+
+function withTunedChecks(deployment: Deployment): Deployment {
+  if (!deployment.components.some(({ health }) => health.isTuned)) return deployment;
+
+  const components = deployment.components.map((component) =>
+    component.health.isTuned
+      ? { ...component, health: { ...component.health, ...tunedChecks.docker } }
+      : component,
+  );
   return { ...deployment, components };
 }
 

@@ -1,4 +1,4 @@
-/** The header lines that say what a ResourceQuota must allow. */
+/** The lines that say what a ResourceQuota must allow. */
 import { formatBytes, formatCpu } from "../model/quantity.ts";
 import type { Component, Deployment, Requirements } from "../model/schema.ts";
 import { type Sized, sizeLine, sizeOf } from "../model/size.ts";
@@ -65,5 +65,5 @@ export type Scaled = Sized & Pick<Component, "maxCount">;
 function autoscaledSize(scaled: readonly Scaled[]): readonly string[] {
   if (scaled.every(({ maxCount }) => maxCount === undefined)) return [];
   const components = scaled.map((pods) => ({ ...pods, count: pods.maxCount ?? pods.count }));
-  return [`        With autoscaling, up to ${sizeLine(sizeOf({ components }))}`];
+  return [`Size:   with autoscaling, up to ${sizeLine(sizeOf({ components }))}`];
 }

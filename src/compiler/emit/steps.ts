@@ -1,8 +1,9 @@
-/** The steps that install a cluster, as data. Headers and `Next:` print them, and `apply` runs their commands. */
+/** The steps that install a cluster, as data. `build` prints them, and `apply` runs their commands. */
 import { inContext, shellWord } from "../../base/text/shell.ts";
+import { stepsFileName } from "./artifact.ts";
 
 export interface InstallStep {
-  readonly label: "Needs" | "Once" | "Before" | "Create" | "Start" | "Also" | "Then";
+  readonly label: "Needs" | "Once" | "Before" | "Create" | "Start" | "Also" | "Then" | "Wait";
   /** The words of a command, without the context. A string is printed as it is. */
   readonly action: readonly string[] | string;
   readonly why?: string;
@@ -36,18 +37,24 @@ export function printAction(action: InstallStep["action"], context: string | und
   return typeof action === "string" ? action : inContext(action, context).map(shellWord).join(" ");
 }
 
-const labelWidth = 8;
+/** Returns the path of the steps that a build has written into this folder. */
+export function stepsPath(folder: string): string {
+  return folder === "." ? stepsFileName : `${folder}/${stepsFileName}`;
+}
+
+/** The width of a label below `Next:`, which `Connect:` needs. */
+export const wideLabel = 10;
 
 /** Returns lines such as `Start:  kubectl apply -k .`. */
 export function printSteps(
   steps: readonly InstallStep[],
   context: string | undefined,
+  labelWidth = 8,
 ): readonly string[] {
   return steps.flatMap(({ label, action, why, notes = [] }) => {
-    const start = label === "Needs" ? "Needs " : `${label}:`.padEnd(labelWidth);
     const comment = why === undefined ? "" : `  # ${why}`;
     return [
-      start + printAction(action, context) + comment,
+      `${label}:`.padEnd(labelWidth) + printAction(action, context) + comment,
       ...notes.map((note) => " ".repeat(labelWidth) + note),
     ];
   });

@@ -42,7 +42,7 @@ export interface Written {
   readonly isRoutineChange: boolean;
   /** Whether this build changes where or how clients connect. */
   readonly hasNewAddress?: boolean;
-  /** The text of the main file before this build. */
+  /** The text of the main file and of its steps before this build. */
   readonly earlierText: string | undefined;
   /** The names of the files that are new or changed. */
   readonly changedFiles: readonly string[];
@@ -73,7 +73,7 @@ export interface Target extends TargetSummary {
   reach(input: Resolved, form?: Form, project?: MergedProject): ReachTable;
   /** The header's line on containers and memory, if the sum of the components is not true of this target. */
   size?(input: Resolved): string | undefined;
-  /** The header's lines below the size, on what a ResourceQuota must allow. */
+  /** The lines that end the steps of the main file, on what a ResourceQuota must allow. */
   quota?(input: Resolved): readonly string[];
   /** The own values and the `omit` settings with which a program under `defaults chart` gives the values `old`. */
   split?(input: Resolved, old: OwnValues): Split;

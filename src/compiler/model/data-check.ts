@@ -188,8 +188,8 @@ export function lookSeconds(deployment: Deployment): number {
 
 export type CheckScriptForm = "inline" | "file" | "extends";
 
-/** Returns how compose.yaml gets the script of the data check. */
+/** Returns how the compose.yaml in a folder gets its long scripts. Only the data check can be a mounted `file`. */
 export function checkScriptFormOf(deployment: Deployment): CheckScriptForm {
   const choice = settingsNamed(deployment, "compose", "data-check-script").at(-1)?.arguments.choice;
-  return choice === "file" || choice === "extends" ? choice : "inline";
+  return choice === "file" || choice === "inline" ? choice : "extends";
 }

@@ -58,6 +58,8 @@ export const Health = z.strictObject({
   areRetriesSet: z.optional(z.literal(true)),
   /** The program sets the interval, so `quick-start` keeps it. */
   isIntervalSet: z.optional(z.literal(true)),
+  /** The interval and the retries are those of `tuning small` on Kubernetes. Compose has its own. */
+  isTuned: z.optional(z.literal(true)),
 });
 
 export const Volume = z.strictObject({

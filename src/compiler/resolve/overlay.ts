@@ -1,7 +1,7 @@
 /** Applies written settings to a planned component and records their origin. */
 
 import type { Keyword } from "../../../grammar/vocabulary.ts";
-import { type Body, type Bound, numberOf, textArgument, wordOf } from "../bind/bound.ts";
+import { type Body, type Bound, enabled, numberOf, textArgument, wordOf } from "../bind/bound.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
 import { withoutTunedFlags } from "../catalog/components/etcd.ts";
 import { keyOfVariable } from "../catalog/configuration.ts";
@@ -12,6 +12,7 @@ import { isSameLimit } from "../catalog/stores/retention.ts";
 import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Variable } from "../model/schema.ts";
+import { tunedChecks } from "../model/tuning.ts";
 import type { DeployContext } from "./context.ts";
 import { withHealing } from "./healing.ts";
 import { mountsOf } from "./mounts.ts";
@@ -31,9 +32,12 @@ export function overlay(
   };
   const own = (setting: Keyword) => settings?.get(setting);
   const health = [own("healthcheck"), isMilvus(planned) ? body.get("healthcheck") : undefined];
-  record("health", health[0] ?? health[1]);
+  const tuning = isMilvus(planned) ? enabled(body, "tuning") : undefined;
+  record("health", health[0] ?? health[1] ?? tuning);
   const seconds = (setting: Keyword) => numberIn(health, setting, "time");
   const retries = numberIn(health, "retries", "count");
+  const isTuned =
+    tuning !== undefined && retries === undefined && seconds("interval") === undefined;
   const logging = [own("logging"), body.get("logging")];
   record("logging", logging[0] ?? logging[1]);
   const spread = record("spread", own("spread"));
@@ -75,6 +79,7 @@ export function overlay(
       ...(seconds("timeout") !== undefined && { isTimeoutSet: true }),
       ...(retries !== undefined && { areRetriesSet: true }),
       ...(seconds("interval") !== undefined && { isIntervalSet: true }),
+      ...(isTuned && { ...tunedChecks.kubernetes, isTuned }),
     },
     mounts: mountsOf(context, name, settings),
     spread: wordOf(spread) as Component["spread"],

@@ -22,20 +22,28 @@ export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
     });
 }
 
-/** Summarizes changes on one line, with a semicolon between their sentences. */
+/**
+ * Summarizes changes on one line, with a semicolon between their sentences. The end of a long line is cut off, so an
+ * upgrade comes first, and the restarts that follow from other changes come last.
+ */
 export function summarize(changes: readonly Change[]): string {
   const partsOf = (some: readonly Change[]): string[] =>
     [...Map.groupBy(some, predicateOf).values()].map((group) => joinAlike(group, mostParts));
 
   // A smaller amount must not vanish in "and 9 more".
   const reduced = changes.filter(({ code }) => code === "reduced-resources").flatMap(titlesOf);
-  const lines = withoutRepeats(changes);
+  const isUpgrade = ({ code }: Change): boolean => code === "other-milvus-line";
+  const isRestart = ({ changedLabels }: Change): number => Number(changedLabels !== undefined);
+  const lines = withoutRepeats(changes)
+    .filter((change) => !isUpgrade(change))
+    .toSorted((first, second) => isRestart(first) - isRestart(second));
   const isReduction = ({ code, objects = [], shownValues = [] }: Change): boolean =>
     code === "reduced-resources" ||
     (shownValues.length > 0 && objects.some((object) => reduced.includes(object)));
   const others = partsOf(lines.filter((change) => !isReduction(change)));
   const reductions = partsOf(lines.filter(isReduction));
-  return [...reductions, joinFirstFew(others)].filter(Boolean).join("; ");
+  const upgrades = partsOf(changes.filter(isUpgrade));
+  return [...upgrades, ...reductions, joinFirstFew(others)].filter(Boolean).join("; ");
 }
 
 function joinFirstFew(all: readonly string[]): string {

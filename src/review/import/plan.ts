@@ -59,7 +59,11 @@ export interface ImportResult extends Imported {
   /** The cluster whose files an edit writes, and their subfolder. */
   readonly built?: EditedProgram;
   /** Set if the program changes nothing. Its findings are then left to `check`. */
-  readonly adoption?: { readonly ownFile: SourceFile | undefined };
+  readonly adoption?: {
+    readonly ownFile: SourceFile | undefined;
+    /** Whether Milvus is a part of another chart, which `apply` can't install. */
+    readonly hasParent: boolean;
+  };
 }
 
 /** What is known once the files are read. */

@@ -1,4 +1,5 @@
 /** The restore drill in the headers, followed as it is printed. */
+
 import { describe, expect, test } from "vitest";
 import type { Target } from "../../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
@@ -10,6 +11,7 @@ import {
 import { targets } from "../../../targets/all.ts";
 import { emitted, errorsOf, isSupported } from "../../generator/compiled.ts";
 import { compileSources, compileText } from "../../support/compile.ts";
+import { withSteps } from "../../support/printed.ts";
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials identity } }';
 const s3 = 'external s3 "s3.example.com:443" { bucket vectors }';
@@ -24,7 +26,7 @@ function drill(
   const text = `cluster ${name} distributed < milvus ${milvus}; ${backup}; ${body} >`;
   const first = compileSources([{ name: file, text }]);
   expect(errorsOf(first)).toBe("");
-  const header = emitted(first.resolved[0] as Resolved, target)[0]?.text ?? "";
+  const header = withSteps(emitted(first.resolved[0] as Resolved, target));
   const [imported, cluster] = [...header.matchAll(/^# +((?:import|cluster) .*)$/gm)].map(
     ([, line]) => line,
   );
@@ -36,9 +38,10 @@ function drill(
   ) as [Resolved, Resolved];
   expect(isSupported(target, copy)).toBe(true);
   const output = emitted(copy, target)
+    .filter(({ path }) => !path.endsWith(".txt"))
     .map((one) => one.text.replace(/^#.*/gm, ""))
     .join("");
-  const copyHeader = emitted(copy, target)[0]?.text;
+  const copyHeader = withSteps(emitted(copy, target));
   return { header, copyHeader, original: original.deployment, copy: copy.deployment, output };
 }
 

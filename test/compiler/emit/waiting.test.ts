@@ -8,7 +8,9 @@ test.each([
   ["woodpecker", []],
 ])("with Helm and %s, a user waits for the queue and then for the proxy", async (queue, names) => {
   const program = `cluster a distributed < milvus 2.6.27; storage ${queue}; target helm { out "." } >`;
-  const { errors } = await milvusc(["build"], { files: { "cluster.mvs": program } });
-  const waited = [...errors.matchAll(/^ *Wait: .* rollout status (\S+)/gm)].map(([, name]) => name);
+  const { files } = await milvusc(["build"], { files: { "cluster.mvs": program } });
+  const waited = [
+    ...files["install-milvus.txt"].matchAll(/^ *Wait: .* rollout status (\S+)/gm),
+  ].map(([, name]) => name);
   expect(waited).toEqual([...names, "deployment/a-milvus-proxy"]);
 });

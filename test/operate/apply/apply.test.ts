@@ -51,9 +51,10 @@ const hotfixes = {
 describe.each(targets)("%s", (target) => {
   test("names the place first, runs what build prints, and ends with the doctor", async () => {
     const text = program(target, "querynode x2 { memory 8Gi }", { mode: "distributed" });
-    const { errors: printed } = await milvuscOn(new World(text).host, ["build"]);
+    const { errors, files } = await milvuscOn(new World(text).host, ["build"]);
+    const printed = files["deploy/install-milvus.txt"] ?? errors;
     const commands = printed.match(
-      /(?<=^ +(?:By hand|Before(?=: kubectl apply)|Once|Start|Also|Then): +(?:cd deploy && )?)(?!cd )\S.*?(?= {2}#|$)/gm,
+      /(?<=^ *(?:By hand|Before(?=: kubectl apply)|Once|Start|Also|Then): +(?:cd deploy && )?)(?!cd )\S.*?(?= {2}#|$)/gm,
     );
 
     const { exit, output, steps } = await new World(text).apply();

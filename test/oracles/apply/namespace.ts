@@ -6,7 +6,6 @@ import { run } from "../support.ts";
 import { valueFor } from "./secret-values.ts";
 import { foreignKey, listForeignObjects, teamLabel } from "./unfriendly.ts";
 
-const mainFiles = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" };
 const copyPrefix = "copy-of-";
 
 export class TestNamespace {
@@ -30,12 +29,12 @@ export class TestNamespace {
     });
   }
 
-  /** The commands at the top of the main file, as a user would paste them. */
+  /** The commands beside the main file, as a user would paste them. */
   listPlainCommands() {
-    const header = readFileSync(`deploy/${mainFiles[this.target]}`, "utf8");
+    const steps = readFileSync("deploy/install-milvus.txt", "utf8");
     // `provide` has created the namespace, so the only command before the start is the one for the start script.
-    return header.match(
-      /(?<=^# Before: )kubectl apply .*start-script.*|(?<=^# (?:Start|Also|Then): +)(?:kubectl|helm) .*/gm,
+    return steps.match(
+      /(?<=^Before: )kubectl apply .*start-script.*|(?<=^(?:Start|Also|Then): +)(?:kubectl|helm) .*/gm,
     );
   }
 

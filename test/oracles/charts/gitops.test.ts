@@ -1,4 +1,4 @@
-/** The folder for Argo CD, and the header's quota, with the rendered chart. */
+/** The folder for Argo CD, and the stated quota, with the rendered chart. */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -6,6 +6,7 @@ import { helm } from "../../../targets/helm/target.ts";
 import { neededQuota, quotaPrograms, statedQuota } from "../../compiler/emit/quota.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
 import { createProject, programWith } from "../../support/gitops.ts";
+import { withSteps } from "../../support/printed.ts";
 import { run, withOracle } from "../support.ts";
 import { expectPatches, placed, statements } from "./patches.ts";
 import { findHelms, objectsIn, renderRelease } from "./render.ts";
@@ -39,8 +40,9 @@ withOracle("helm", findHelms, ([tool]) => {
     },
   );
 
-  test.each(quotaPrograms)("the header has the quota that the release needs: %#", (text) => {
-    const texts = filesOf(text).map((file) => file.text);
-    expect(statedQuota(texts[0])).toEqual(neededQuota(renderRelease(texts, tool)));
+  test.each(quotaPrograms)("the steps have the quota that the release needs: %#", (text) => {
+    const files = filesOf(text);
+    const texts = files.filter(({ path }) => !path.endsWith(".txt")).map((file) => file.text);
+    expect(statedQuota(withSteps(files))).toEqual(neededQuota(renderRelease(texts, tool)));
   });
 });

@@ -1,4 +1,5 @@
 /** What the folders for Argo CD and Flux must add to the rendered chart. */
+import { readPatches } from "../../../src/compiler/emit/charts/patches.ts";
 import { expect } from "vitest";
 import { find, type Tree } from "../../targets/k8s/manifests.ts";
 
@@ -13,11 +14,10 @@ export const statements = [
 ];
 
 export function expectPatches(objects: Tree[], values: string) {
-  const patches = [...values.matchAll(/patch deployment (.*) -p '(.*)'/g)];
+  const patches = readPatches(values);
   expect(patches.length).toBeGreaterThan(1);
-  for (const [, names, json] of patches)
-    for (const name of names.split(" "))
-      expect(find(objects, "Deployment", name)).toMatchObject(JSON.parse(json));
+  for (const { deployment, json } of patches)
+    expect(find(objects, "Deployment", deployment)).toMatchObject(JSON.parse(json));
 
   const jobs = objects.filter(({ kind }) => kind === "Job");
   expect(jobs).toHaveLength(values.includes("pulsar_metadata") ? 2 : 0);

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { commandsIn, ShellFolder } from "../../support/shell-folder.ts";
+import { ShellFolder } from "../../support/shell-folder.ts";
 import { findApiServer, newest } from "../api-server.ts";
 import { findHelms } from "../charts/render.ts";
 import { oracleFolder, withOracle } from "../support.ts";
@@ -72,7 +72,7 @@ withOracle("helm", find, ({ helm, server }) => {
       ${write("pear-passwords.yaml", install === "." ? { milvus: passwords } : passwords)}`);
     const flags = `--release pear --namespace ${namespace} --chart ${version} --out cluster.mvs`;
     const commands = async (file) =>
-      commandsIn(await shell(`milvusc import ${file} ${flags} 2>&1`));
+      (await shell(`milvusc import ${file} ${flags} --script compare.sh 2>&1`)).match(/sh compare\.sh/g);
     const get = (what) => shell(`helm get ${what} pear --namespace ${namespace}`);
     const state = async () => [
       await get("metadata"),

@@ -71,7 +71,7 @@ export async function adopted(files: Record<string, string>, ...flags: string[])
   const since = (earlier) => Object.entries(built.files).filter(([name]) => !(name in earlier));
   const [[, emitted], ...further] = since(sources);
   expect(further).toEqual([]);
-  expect(emitted).not.toContain("patch deployment");
+  expect(emitted).not.toMatch(/milvusc:patch|patch deployment/);
   return {
     report: ran.errors,
     program: sources["cluster.mvs"],

@@ -28,7 +28,7 @@ test.each(shapes)(
   "the file has the inline script, and all who run it mount it: %s",
   async (body, more) => {
     const [inline, own] = [
-      await build(program(more, body)),
+      await build(program(`data-check-script inline; ${more}`, body)),
       await build(program(`${setting}; ${more}`, body)),
     ];
     const [script] = servicesOf(inline)["data-check"].command;
@@ -138,7 +138,7 @@ test("with `data-check off`, there is no file, and the setting is reported", asy
   expect(files["data-check.sh"]).toBeUndefined();
 
   const { errors } = await milvusc(["check", "a.mvs", "--verbose"], { files });
-  expect(errors).toContain("note[unsupported-by-compose]: `data-check-script`");
+  expect(errors).toContain("note[unsupported-by-compose]: `data-check-script file`");
 });
 
 test("the file also runs with the line ends of Windows", async () => {

@@ -148,7 +148,7 @@ describe("data-check-script extends", () => {
   test.each(["standalone", "distributed"])(
     "%s has the services of the inline script",
     async (mode) => {
-      const inline = await build(program("", "", mode));
+      const inline = await build(program("data-check-script inline", "", mode));
       const short = await build(program(setting, "", mode), inline.files);
       const bases = fileOf(short, "data-check.yaml").services;
       const merged = Object.entries(fileOf(short).services).map(
@@ -158,10 +158,12 @@ describe("data-check-script extends", () => {
       expect(Object.fromEntries(merged)).toEqual(fileOf(inline).services);
       expect(short.files["compose.yaml"]).not.toContain("&data-check");
       for (const words of ["diff . cluster.mvs", "diff compose.yaml cluster.mvs"])
-        expect(said(await run(words, program("", "", mode), short.files))).toContain(
-          "nothing changes",
-        );
-      expect((await build(program("", "", mode), short.files)).files).toEqual(inline.files);
+        expect(
+          said(await run(words, program("data-check-script inline", "", mode), short.files)),
+        ).toContain("nothing changes");
+      expect(
+        (await build(program("data-check-script inline", "", mode), short.files)).files,
+      ).toEqual(inline.files);
     },
   );
 

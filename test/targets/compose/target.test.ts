@@ -103,7 +103,7 @@ describe("hostile text", () => {
   });
 });
 
-test("the header names the user that must be able to read the secret files, unless it is root", () => {
+test("the steps name the user that must be able to read the secret files, unless it is root", () => {
   const key = { secret: "milvus-tls", key: "tls.key", path: "/milvus/tls/tls.key" };
   const header = (draft: Partial<Component>) => {
     const one = component("one", { image: "x", secretFiles: [key], ...draft });
@@ -114,10 +114,10 @@ test("the header names the user that must be able to read the secret files, unle
       connections: [],
       startDependencies: [],
     });
-    return files(deployment).get("compose.yaml")?.split("\n\n")[0];
+    return files(deployment).get("install-milvus.txt");
   };
-  expect(header({})).toMatch(/^# .* \.\/secrets\.$/m);
-  expect(header({ user: { uid: 999, gid: 999 } })).toMatch(/^# .* \.\/secrets,.* 999\.$/m);
+  expect(header({})).toMatch(/^Before: .* \.\/secrets\.$/m);
+  expect(header({ user: { uid: 999, gid: 999 } })).toMatch(/^Before: .* \.\/secrets,.* 999\.$/m);
 });
 
 describe(".env.example", () => {

@@ -12,6 +12,7 @@ import { compileProgram, emitted, errorsOf, isSupported } from "../../generator/
 import { resolved } from "../../generator/deployment.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { compileFixture } from "../../support/fixture.ts";
+import { withSteps } from "../../support/printed.ts";
 import { programs } from "./programs.ts";
 
 const fixtures = join(import.meta.dirname, "../../../fixtures/valid");
@@ -23,7 +24,7 @@ function only(text: string): Resolved {
 }
 
 function valuesText(one: Resolved): string {
-  return emitted(one, helm)[0]?.text ?? "";
+  return withSteps(emitted(one, helm));
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: parsed YAML has no type
@@ -214,11 +215,11 @@ describe("the second file", () => {
   });
 });
 
-test("the command in the header keeps no values of the release before", () => {
+test("the command in the steps keeps no values of the release before", () => {
   expect(valuesText(only("cluster a standalone < >"))).toContain(" --reset-values -f values.yaml");
 });
 
-test("the header has no patch for a grace period that the chart gives anyway", () => {
+test("the steps have no patch for a grace period that the chart gives anyway", () => {
   const header = (mode) => valuesText(only(`cluster a ${mode} < milvus 2.6.27 >`));
   expect(header("standalone")).not.toContain("patch deployment");
   expect(header("distributed")).toContain("patch deployment");

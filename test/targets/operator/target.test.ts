@@ -13,6 +13,7 @@ import { resolved } from "../../generator/deployment.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { linesWith } from "../../review/lines.ts";
 import { compileFixture } from "../../support/fixture.ts";
+import { withSteps } from "../../support/printed.ts";
 import { find, parse as parseAll } from "../k8s/manifests.ts";
 
 const fixtures = join(import.meta.dirname, "../../../fixtures/valid");
@@ -247,9 +248,9 @@ test("the Ingress for REST leads to the port of the operator's Service", () => {
   expect(ingress[0]).toContain("19530");
 });
 
-test("the header says that an external bucket must exist", () => {
+test("the steps say that an external bucket must exist", () => {
   const textFor = (store: string) =>
-    emitted(only(`cluster a standalone < ${store} >`), operator)[0]?.text;
+    withSteps(emitted(only(`cluster a standalone < ${store} >`), operator));
   expect(
     linesWith(/^#.* bucket\b/, String(textFor('external s3 "s3.example.com:443" { bucket data }'))),
   ).toMatchSnapshot();

@@ -82,7 +82,7 @@ function entriesOf(resolved, target) {
   const entries = [
     ...leavesIn(main.documents[0]).map(({ path, value }) => [path.join("."), value]),
     ...objects.map((one) => [`${one.kind} ${one.metadata?.name}`, one]),
-    ["patches", main.header.filter((line) => line.startsWith("Then:"))],
+    ["patches", main.header.filter((line) => line.startsWith("milvusc:patch"))],
     ["place", main.header.filter((line) => line.startsWith("milvusc:place"))],
   ];
   return new Map(entries.map(([key, value]) => [key, JSON.stringify(value)]));

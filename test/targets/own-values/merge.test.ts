@@ -158,7 +158,7 @@ test.each(["helm", "operator"])(
   "%s gets no object and no patch unless a statement asks",
   async (target) => {
     const { files, output } = await built("proxy x2", "", "defaults chart", target);
-    expect([files.length, output.includes("Then:")]).toEqual([1, false]);
+    expect([files.length, /Then:|milvusc:patch/.test(output)]).toEqual([2, false]);
     const asked = await built("", "", "defaults chart; clients namespace shop", target);
     expect(asked.files[1].text).toContain("kind: NetworkPolicy");
   },

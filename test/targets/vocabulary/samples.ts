@@ -223,6 +223,7 @@ const others: Readonly<Record<string, string>> = {
   "workload scalars": vectors("«scalars 16Ki»"),
   config: "«config { proxy.maxNameLength 128 }»",
   "config configuration": "config { «common.defaultIndexName own» }",
+  tuning: "tuning «small|off»",
   "data-check": "data-check «off|on»",
   authorization: "«authorization on { root secret r }»",
   "authorization management": "authorization on { root secret r; «management open» }",

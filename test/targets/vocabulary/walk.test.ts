@@ -54,7 +54,7 @@ const stopPatchesOf = (target: Target, resolved: Resolved, role: string) =>
     .emit(resolved)
     .flatMap(({ header }) => header)
     .filter((line) => line.includes(`-milvus-${role}`))
-    .flatMap((line) => line.match(/"terminationGracePeriodSeconds":\d+/) ?? [])
+    .flatMap((line) => line.match(/stop-timeout=\d+/) ?? [])
     .join();
 
 /** Of Pulsar's processes, only the broker has clients, and only the others have claims. `disk` is the bookies'. */

@@ -157,7 +157,7 @@ export const workloadTerms: readonly Term[] = [
   {
     words: "ResourceQuota | quota LimitRange",
     note:
-      "Create this object yourself, using the `Quota:` line at the top of the generated files. See `milvusc " +
+      "Create this object yourself, using the `Quota:` line in the generated install-milvus.txt. See `milvusc " +
       "explain shared-clusters`.",
   },
   {

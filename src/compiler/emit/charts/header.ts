@@ -1,10 +1,9 @@
 /** Header lines that Helm and the operator share. */
 
 import { valueAt } from "../../model/value-keys.ts";
-import { certificateLines } from "../kubernetes/header.ts";
 import type { KubernetesObject } from "../kubernetes/objects.ts";
 import type { InstallStep } from "../steps.ts";
-import { clientServiceName, insideName } from "./access.ts";
+import { clientServiceName } from "./access.ts";
 import type { Installation } from "./installation.ts";
 import { accountMetadata } from "./metadata.ts";
 
@@ -44,7 +43,6 @@ export function nameLines(layout: Installation): readonly string[] {
   const ownAccount = valueAt(deployment.ownValues?.[target]?.values, ["serviceAccount", "name"]);
   return [
     `Client: ${clientServiceName(layout)}.${namespace}:${client.port}`,
-    ...certificateLines(layout, [insideName(layout)]),
     ...(accountMetadata(layout)
       ? [`Cloud:  Milvus runs as the ServiceAccount ${namespace}/${ownAccount || fullName}.`]
       : []),

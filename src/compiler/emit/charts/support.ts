@@ -111,7 +111,7 @@ function checkStopPatch(layout: Installation, { ignored, isWritten }: Reporter):
     .filter(isWritten);
   const help =
     "`milvusc apply` sets the grace period with a patch. If you run Helm yourself, also run the `kubectl patch` " +
-    "command at the top of values.yaml.";
+    "command in install-milvus.txt.";
   if (paths.length > 0) ignored("stop", paths, { target, component: "Milvus" }, help);
 }
 

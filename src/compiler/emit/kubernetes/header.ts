@@ -1,51 +1,149 @@
-/** Header comments of all Kubernetes targets. */
+/** What all Kubernetes targets say in the header of their main file, and in the steps beside it. */
+
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { gitOpsNames, gitOpsOf, gitOpsTitle } from "../../model/gitops.ts";
+import type { ReachTable } from "../../model/reach.ts";
 import { restoreFileName } from "../../model/schedule.ts";
 import { copyName, restoreLines } from "../drill.ts";
-import { allowedLines, noticeLines } from "../header.ts";
+import { allowedLines, contextLines, noticeLines, placeOfSteps, startLine } from "../header.ts";
+import { admissionAdvice, clientsText, loginText, outboundText } from "../reach/lines.ts";
+import { type InstallStep, printAction, printSteps } from "../steps.ts";
+import type { Form } from "../target.ts";
 import { type Layout, printKubectl } from "./layout.ts";
-import { listRequiredObjects } from "./requirements.ts";
+import { listFirstSteps } from "./requirements.ts";
 
-const changeLine =
-  "Change: edit the cluster file and run `milvusc apply`. It detects changes that would cut Milvus off from its " +
-  "data, as do `milvusc build --out` and `milvusc diff`.";
-
-/** Returns the line for formats whose clusters keep no record of where the data is. */
-export function changeLines({ deployment, target }: Layout): readonly string[] {
-  return gitOpsOf(deployment, target) ? [] : [changeLine];
+/** How one target installs a cluster, and how clients then find it. */
+export interface Setup {
+  readonly steps: readonly InstallStep[];
+  /** The words of kubectl commands that return when Milvus is ready. A port forward fails before that. */
+  readonly waits: readonly string[];
+  /** Further lines on the installation. */
+  readonly remarks: readonly string[];
+  /** The Service that applications connect to. */
+  readonly service: string;
+  /** What `kubectl get` shows the state with, if not the pods. */
+  readonly status?: string;
+  readonly table: ReachTable;
 }
 
-/** Returns the lines above the commands that install the files, if a tool does that. */
-export function gitOpsLines({ deployment, target }: Layout): readonly string[] {
+/** Returns the header of a main file. `page` is the target's page in the manual. */
+export function kubernetesHeader(layout: Layout, form: Form, page: string): readonly string[] {
+  const { deployment, target, context } = layout;
   const tool = gitOpsOf(deployment, target)?.tool;
-  if (tool === undefined) return [];
-
+  const start =
+    tool === undefined
+      ? [startLine(form)]
+      : [
+          gitOpsTitle + tool,
+          `Start:  commit and push, and ${gitOpsNames[tool]} installs this folder. What to create first is listed ` +
+            `${placeOfSteps(form)}.`,
+        ];
   return [
-    gitOpsTitle + tool,
-    "Change: edit the cluster file, run `milvusc build`, then commit and push. " +
-      `${gitOpsNames[tool]} installs this folder,`,
-    "        so you don't need to run the install commands below. See `milvusc explain gitops`.",
-  ];
-}
-
-/** Header lines that list required Secrets, suppressed warnings, backup commands and a status command. */
-export function instructions(layout: Layout, what = "pods"): readonly string[] {
-  const { deployment } = layout;
-  return [
-    ...listRequiredObjects(layout).flatMap(({ title, explanation, lines }) => [
-      `Required: ${title} ${explanation}`,
-      ...lines.map((line) => `        ${line}`),
-    ]),
+    ...contextLines(context),
+    ...start,
     ...noticeLines(deployment),
     ...allowedLines(deployment),
-    ...backupLines(layout),
-    lookLine(layout, what),
+    `Manual: milvusc explain ${page}`,
   ];
 }
 
-/** Returns the line with the command that shows the state of the cluster. */
-export function lookLine(layout: Layout, what = "pods"): string {
-  return `Status: ${printKubectl(layout)} get ${what}`;
+/** Returns the lines that say how to install the cluster without `milvusc apply`, and what to do afterwards. */
+export function byHandLines(layout: Layout, setup: Setup, form: Form): readonly string[] {
+  const { deployment, context } = layout;
+  const { waits, remarks, status = "pods", table } = setup;
+  const waiting = waits.map(
+    (words): InstallStep => ({
+      label: "Wait",
+      action: `${printKubectl(layout)} ${words} --timeout=20m`,
+    }),
+  );
+  const outbound = outboundText(table, deployment);
+  const backups = backupLines(layout);
+
+  return [
+    ...introduce(layout, form),
+    "",
+    ...printSteps([...listAllSteps(layout, setup), ...waiting], context),
+    ...remarks,
+    "",
+    "Once the cluster is running:",
+    "",
+    ...[...connectLines(layout, setup), ...furtherConnectLines(layout, setup)].map(
+      (line, index) => (index === 0 ? "Client: " : "        ") + line,
+    ),
+    ...(outbound === undefined ? [] : [`Note:   ${outbound}`]),
+    `Status: ${printKubectl(layout)} get ${status}`,
+    changeLine(layout),
+    ...(backups.length === 0 ? [] : ["", ...backups]),
+  ];
+}
+
+/** Returns the steps of a first installation, after those that create its Secrets and ConfigMaps. */
+export function listAllSteps(layout: Layout, { steps }: Setup): readonly InstallStep[] {
+  // The steps of a target may create the namespace too.
+  const all = uniqueBy([...listFirstSteps(layout), ...steps], ({ action }) =>
+    printAction(action, layout.context),
+  );
+  return all.toSorted((first, second) => Number(isNeed(second)) - Number(isNeed(first)));
+}
+
+function isNeed({ label }: InstallStep): boolean {
+  return label === "Needs";
+}
+
+function introduce({ deployment, target }: Layout, form: Form): readonly string[] {
+  const tool = gitOpsOf(deployment, target)?.tool;
+  if (tool !== undefined)
+    return [
+      `${gitOpsNames[tool]} installs cluster "${deployment.name}", so you can skip the install commands below.`,
+      "You do need to create any Secrets and ConfigMaps that they list. See `milvusc explain gitops`.",
+    ];
+
+  const where = form === "files" ? " in this folder" : "";
+  return [
+    `To install cluster "${deployment.name}" without \`milvusc apply\`, take these steps${where}:`,
+  ];
+}
+
+function changeLine({ deployment, target }: Layout): string {
+  return gitOpsOf(deployment, target)
+    ? "Change: edit the cluster file, run `milvusc build`, then commit and push."
+    : "Change: edit the cluster file and run `milvusc apply`. It detects changes that would cut Milvus off from its " +
+        "data, as do `milvusc build --out` and `milvusc diff`.";
+}
+
+/** Returns the address of the cluster and who may use it, and then its host names outside Kubernetes. */
+export function connectLines(layout: Layout, { service, table }: Setup): readonly string[] {
+  const { deployment, namespace, client } = layout;
+  const clients = clientsText(table);
+  const expose = `add \`expose client ${client.port}\` to the cluster file`;
+  if (clients === undefined)
+    return [`clients can't connect, because no port is exposed. To let them in, ${expose}.`];
+
+  const access = `${clients}, ${loginText(deployment)}`;
+  if (service === "") return [`use a pod's IP address, ${access}. To get a Service, ${expose}.`];
+
+  const scheme = deployment.tls === "off" ? "http" : "https";
+  return [`${scheme}://${service}.${namespace}:${client.port}, ${access}`, ...routeLines(layout)];
+}
+
+function routeLines({ options: { ingress, gateway } }: Layout): readonly string[] {
+  return Object.entries({ Ingress: ingress, Gateway: gateway }).flatMap(([kind, route]) => {
+    if (route === undefined) return [];
+    const rest = route.rest === undefined ? "" : `, and ${route.rest} for REST`;
+    return `Through the ${kind}: ${route.host}${rest}`;
+  });
+}
+
+/** Returns how clients in other places can connect. */
+function furtherConnectLines(layout: Layout, { service, table }: Setup): readonly string[] {
+  if (service === "" || clientsText(table) === undefined) return [];
+
+  const advice = admissionAdvice(table, layout.deployment);
+  return [
+    ...(advice === undefined ? [] : [advice]),
+    `From your computer: ${printKubectl(layout)} port-forward service/${service} ${layout.client.port}`,
+  ];
 }
 
 /** Says for which names backups verify the certificate of Milvus: `services`, unless there is an alias. */
@@ -56,7 +154,7 @@ export function certificateLines(
   if (deployment.tls === "off" || deployment.backup === undefined) return [];
   const [names = `${services.join(" and ")}, or for an \`alias\` that you add`] =
     client.component.aliases;
-  return [`Required: backups need a Milvus certificate that is valid for ${names}.`];
+  return [`Note:   backups need a Milvus certificate that is valid for ${names}.`];
 }
 
 function backupLines(layout: Layout): readonly string[] {

@@ -40,7 +40,7 @@ export function probes(health: Health) {
     readinessProbe: probe(
       ready,
       often,
-      isCommand || health.areRetriesSet ? retries : Math.min(retries, 3),
+      isCommand || health.areRetriesSet || health.isTuned ? retries : Math.min(retries, 3),
     ),
   };
 }

@@ -1,6 +1,6 @@
 /** What must exist before the pods can start, with the commands for that: the namespace, Secrets and ConfigMaps. */
 
-import { uniqueBy } from "../../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import { siloKeys } from "../../catalog/charts/silo.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
@@ -11,6 +11,7 @@ import { releaseOf } from "../../model/target-settings.ts";
 import { printRandomValues } from "../random-values.ts";
 import type { InstallStep } from "../steps.ts";
 import { type Layout, printKubectl } from "./layout.ts";
+import { metadataOf } from "./settings.ts";
 import { onlySecret } from "./text.ts";
 
 export interface RequiredObject {
@@ -54,7 +55,7 @@ export function isBuiltInNamespace(namespace: string): boolean {
   return /^(?:default|kube-(?:system|public|node-lease))$/.test(namespace);
 }
 
-/** Returns the objects that must exist before the pods can start. */
+/** Returns the objects that must exist before the pods can start, or clients can reach them. */
 export function listRequiredObjects(layout: Layout): readonly RequiredObject[] {
   const { deployment, options } = layout;
   const create = `${printKubectl(layout)} create`;
@@ -65,8 +66,37 @@ export function listRequiredObjects(layout: Layout): readonly RequiredObject[] {
       describeSecret(secret, create, isApplied, listCopiedKeys(secret.name, layout)),
     ),
     ...describeMountedObjects(deployment.components, create),
+    ...describeIngressSecret(layout, create),
   ];
 }
+
+/** cert-manager creates this Secret itself, if an annotation of the Ingress asks for that. */
+function describeIngressSecret(
+  { deployment, options, client }: Layout,
+  create: string,
+): readonly RequiredObject[] {
+  if (options.ingress?.tls === undefined) return [];
+
+  const { host, rest = host, tls } = options.ingress;
+  const annotations = metadataOf(client.component, options, "ingress", "annotations");
+  const isIssued = issuerAnnotations.some((key) => annotations?.has(key));
+  if (isIssued || deployment.secrets.some(({ name }) => name === tls)) return [];
+
+  return [
+    {
+      title: `Secret ${tls}`,
+      explanation: `(the Ingress's certificate for ${listed([...new Set([host, rest])])}):`,
+      lines: [`${create} secret tls ${tls} --cert=tls.crt --key=tls.key`],
+    },
+  ];
+}
+
+/** cert-manager.io/docs/usage/ingress */
+const issuerAnnotations = [
+  "cert-manager.io/issuer",
+  "cert-manager.io/cluster-issuer",
+  "kubernetes.io/tls-acme",
+];
 
 /** Returns the Secret from which Flux takes the file of `passwords`, and the command that creates it. */
 export function passwordsSecretOf(

@@ -2,12 +2,6 @@
 
 import { type Installation, slotsOf, subchartName } from "../charts/installation.ts";
 import { pulsarLabels } from "../charts/slots.ts";
-import { type Layout, printKubectl } from "./layout.ts";
-
-/** `waits` are the words of kubectl commands, each of which returns when a part of the cluster is ready. */
-export function waitLines(layout: Layout, waits: readonly string[]): readonly string[] {
-  return waits.map((words) => `Wait:   ${printKubectl(layout)} ${words} --timeout=20m`);
-}
 
 /** Since Milvus 2.6, a proxy is ready before the queue is, and a client's first requests would fail. */
 export function releaseWaits(layout: Installation): readonly string[] {

@@ -1,4 +1,4 @@
-/** The keys of milvus.yaml that `copies` and `management` stand for, in the cluster's release of Milvus. */
+/** The keys of milvus.yaml that `copies`, `management` and `tuning` stand for, in the cluster's release of Milvus. */
 
 import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { type Bound, enabled, entriesOf, hasWord, numberOf } from "../../bind/bound.ts";
@@ -13,16 +13,26 @@ import {
 } from "../../catalog/version.ts";
 import { deadlineOf, manual } from "../../model/schedule.ts";
 import type { Scalar } from "../../model/schema.ts";
+import { tunedKeys } from "../../model/tuning.ts";
 import { isWithin } from "../../syntax/find.ts";
 import type { DeployContext } from "../context.ts";
 import type { WrittenKey } from "./config-blocks.ts";
 
-/** Returns the keys of both settings. Those `inConfig` override them, and a contradiction is reported. */
+/** Returns the keys of these settings. Those `inConfig` override them, and a contradiction is reported. */
 export function keysOfSettings(
   context: DeployContext,
   inConfig: readonly WrittenKey[],
 ): readonly WrittenKey[] {
-  return [...keysOfCopies(context, inConfig), ...keysOfManagement(context, inConfig)];
+  return [
+    ...keysOfCopies(context, inConfig),
+    ...keysOfManagement(context, inConfig),
+    ...keysOfTuning(context),
+  ];
+}
+
+function keysOfTuning(context: DeployContext): WrittenKey[] {
+  const tuning = enabled(context.cluster.body, "tuning");
+  return tuning === undefined ? [] : keysFrom(context, tuning, tunedKeys);
 }
 
 /** Returns the number in `copies`, if that setting has given some of the cluster's `keys`. */

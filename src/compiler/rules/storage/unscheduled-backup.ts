@@ -13,7 +13,7 @@ export const unscheduledBackup = defineRule({
   why: "Compose has no scheduler, so no backup will be made.",
   help:
     "Add `target compose { scheduler crontab }` and build. Then run `crontab -e` on the host, and add the cron line " +
-    "from the comments at the top of compose.yaml. To start each backup yourself instead, remove the schedule.",
+    "from the generated install-milvus.txt. To start each backup yourself instead, remove the schedule.",
   source: "compose-spec/compose-spec 05-services.md",
   messages: { unstarted: message`nothing would start the backups at "${"schedule"}"` },
   examples: {

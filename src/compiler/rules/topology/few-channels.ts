@@ -1,15 +1,23 @@
 import { isTrue } from "../../catalog/keys/values.ts";
-import { write } from "../fixes.ts";
+import { type FixMaker, write } from "../fixes.ts";
 import { counted, milvusComponents, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const channelsKey = "rootCoord.dmlChannelNum";
 const usualChannels = 16;
-/** What the starters for development have. A few more are a usual way to save topics. */
+/** What `tuning small` gives. A few more are a usual way to save topics. */
 const developmentChannels = 2;
 
 const example = (channels: number): string =>
   `distributed < milvus 2.6.27; environment test; streamingnode x4; config { ${channelsKey} ${channels} } >`;
+
+/** The reported words are the key in `config`, or the `tuning` statement that stands for it. */
+function addChannels(count: number): FixMaker {
+  return (words) => {
+    const isTuning = words.source.text.startsWith("tuning", words.start);
+    return write(isTuning ? "tuning off" : `${channelsKey} ${count}`)(words);
+  };
+}
 
 export const fewChannels = defineRule({
   code: "few-channels",
@@ -18,7 +26,9 @@ export const fewChannels = defineRule({
   why:
     "Each channel is written by a single streaming node, and each shard of a collection needs its own " +
     "channel. You also can't restore a backup of a collection that has more shards than there are channels.",
-  help: `Increase ${channelsKey}. Milvus's default is ${usualChannels}, and channels can't be removed later.`,
+  help:
+    `Increase ${channelsKey}, or remove \`tuning small\`. Milvus's default is ${usualChannels}, and ` +
+    "channels can't be removed later.",
   source:
     "milvus-io/milvus internal/rootcoord/create_collection_task.go, internal/streamingcoord/server/balancer @2.6.11",
   messages: {
@@ -26,7 +36,7 @@ export const fewChannels = defineRule({
     shards: message`with only ${"channels"}, a collection can have at most ${"shards"}`,
   },
   examples: { wrong: example(2), right: example(usualChannels) },
-  check({ deployment, report }) {
+  check({ deployment, environment, report }) {
     const count = Number(valueOfKey(deployment, channelsKey));
     const hasListedTopics = isTrue(
       valueOfKey(deployment, "common.preCreatedTopic.enabled") ?? "false",
@@ -38,10 +48,10 @@ export const fewChannels = defineRule({
       .reduce((sum, component) => sum + (component.maxCount ?? component.count), 0);
     const at = ["configuration", channelsKey] as const;
     const channels = counted(count, "channel");
-    const fixes = [write(`${channelsKey} ${Math.max(nodes, usualChannels)}`)];
+    const fixes = [addChannels(Math.max(nodes, usualChannels))];
 
     if (nodes > count) report("nodes", { at, params: { nodes, channels }, fixes });
-    else if (count <= developmentChannels)
+    else if (count <= developmentChannels && environment === "production")
       report("shards", { at, params: { channels, shards: counted(count, "shard") }, fixes });
   },
   yaml: {

@@ -80,7 +80,7 @@ class Helm implements Installer {
     const values = withPasswords(built);
     const ofParent = refuseParent(
       layout,
-      "Run `milvusc build`, then upgrade your release as described at the top of values.yaml.",
+      "Run `milvusc build`, then upgrade your release as described in install-milvus.txt.",
     );
     const obstacles =
       ofParent.length > 0 ? ofParent : [...refuseMissingChart(built, layout), ...values.refusals];

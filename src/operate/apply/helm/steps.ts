@@ -1,4 +1,4 @@
-/** Puts the commands at the top of values.yaml in order with the other steps that a release needs. */
+/** Puts the commands of install-milvus.txt in order with the other steps that a release needs. */
 import { type SetUpValue, upgradeCommand } from "../../../../targets/helm/header.ts";
 import { withRepeatedLogin } from "../../../../targets/helm/stores.ts";
 import type { Installation } from "../../../compiler/emit/charts/installation.ts";

@@ -61,7 +61,7 @@ export const platform: Platform = {
       "The Helm chart uses one image for all roles. These commands therefore set each role's image " +
       "with kubectl, like the rollingUpdate.sh script from Milvus, and upgrade the release last. " +
       "Don't run any other `helm upgrade` in between. Before you start, make sure that you've run " +
-      "each `kubectl patch` listed at the top of values.yaml. Otherwise, nodes will be killed " +
+      "each `kubectl patch` listed in install-milvus.txt. Otherwise, nodes will be killed " +
       "before they've handed off their data, and some requests will fail while a proxy stops.",
     obstacle: ({ chart: old }, { chart: now }) =>
       old?.text === now?.text

@@ -1,6 +1,7 @@
 /** What `helm upgrade` alone gets wrong: the count of a role that gets a range, and the patches of the header. */
 
 import { shellWord } from "../../../base/text/shell.ts";
+import { readPatches } from "../../../compiler/emit/charts/patches.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { DroppedCount } from "../../../review/changes/platform.ts";
@@ -32,13 +33,7 @@ interface Patch {
 /** Only the header has the patches, because no value can. Undefined for files that milvusc did not write. */
 function patchesIn({ files }: View): readonly Patch[] | undefined {
   const text = files.map(({ source }) => source.text).find((one) => /^# milvusc:place /m.test(one));
-  const lines = text?.matchAll(/^# Then: .* patch deployment ([\w. -]+) -p '([^'\n]+)'/gm);
-  return (
-    lines &&
-    [...lines].flatMap(([, names = "", json = ""]) =>
-      names.split(" ").map((deployment) => ({ deployment, json })),
-    )
-  );
+  return text === undefined ? undefined : readPatches(text);
 }
 
 const graceSeconds = /(?<="terminationGracePeriodSeconds":)\d+/;

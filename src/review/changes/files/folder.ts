@@ -13,7 +13,7 @@ import {
   type Stamp,
 } from "../../../compiler/emit/stamp.ts";
 import { checkServicesName } from "../../../compiler/model/service-names.ts";
-import { entriesAt, get } from "../../../compiler/read/node.ts";
+import { entriesAt, get, textAt } from "../../../compiler/read/node.ts";
 import type { TargetEntry } from "../platform.ts";
 import { baseName, type Snapshot, sourcesOf, treesOf, type YamlFolder } from "./snapshot.ts";
 
@@ -210,11 +210,12 @@ async function replacedBy(
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => withName(here, name)) : [];
   const found = files.every(isDataCheck) ? hidden.slice(0, 1) : files;
   if (found.length === 0) return [];
-  // A deleted data-check.yaml had only commands, which place no data. So the new ones can stand in for it.
-  const lacksCheck =
-    withName(here, checkServicesName).length === 0 &&
-    found.some((file) => stampOf(file) && file.text.includes(`file: ${checkServicesName}`));
-  const standIns = lacksCheck ? [await commandsOf(output)] : [];
+  // A deleted data-check.yaml had only scripts, which place no data. So the new ones can stand in for it.
+  const extending = found.find(
+    (file) => stampOf(file) && file.text.includes(`file: ${checkServicesName}`),
+  );
+  const lacksCheck = extending && withName(here, checkServicesName).length === 0;
+  const standIns = lacksCheck ? [await scriptsFor(extending, output)] : [];
   const snapshot = { ...snapshotOf(found, entry, baseFolder), files: [...found, ...standIns] };
   // A file without a stamp may be too short to show its format, so it is read in the format of its replacement. An
   // empty file is not, because a failed `build … > FILE` leaves one.
@@ -225,13 +226,25 @@ async function replacedBy(
   ];
 }
 
-/** Returns a data-check.yaml with the commands of these files. */
-async function commandsOf({ files }: Snapshot): Promise<SourceFile> {
+/** Returns the data-check.yaml that `extending` lacks, with the scripts of the same services in the new files. */
+async function scriptsFor(extending: SourceFile, { files }: Snapshot): Promise<SourceFile> {
+  const [old] = (await treesOf([extending])).value;
   const [main] = (await treesOf(files)).value;
-  const services = entriesAt(main?.documents[0], "services").map(([name, service]) => [
-    name,
-    { command: get(service, "command")?.value },
-  ]);
+  const services = entriesAt(old?.documents[0], "services").flatMap(([name, service]) => {
+    const base = textAt(service, "extends", "service");
+    if (base === undefined) return [];
+
+    const now = get(main?.documents[0], "services", name);
+    const scripts = entriesAt(now, "environment")
+      .filter(
+        ([key, { value }]) => !get(service, "environment", key) && String(value).includes("\n"),
+      )
+      .map(([key, { value }]) => [key, value]);
+    const [command, entrypoint] = ["command", "entrypoint"].map((key) =>
+      get(service, key) ? undefined : get(now, key)?.value,
+    );
+    return [[base, { command, entrypoint, environment: Object.fromEntries(scripts) }]];
+  });
   return {
     name: checkServicesName,
     text: JSON.stringify({ services: Object.fromEntries(services) }),

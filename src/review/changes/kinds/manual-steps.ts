@@ -39,7 +39,7 @@ const changedPatch = defineChange({
   code: "changed-patch",
   rank: "restart",
   needsManualStep: true,
-  summary: "a `kubectl patch` in the header of the Helm values changes",
+  summary: "a `kubectl patch` that the Helm values need changes",
   why: "The Helm chart has no value for the patched field, so `helm upgrade` alone won't change it.",
   source: "milvusc explain helm",
   example: {

@@ -245,7 +245,7 @@ const variableHelp =
 
 const generatedSecretHelp =
   "Create each missing Secret before you apply this change. " +
-  "The comments at the top of the generated files explain how.";
+  "The generated install-milvus.txt explains how.";
 
 const mustExist = "must exist before you apply this change";
 

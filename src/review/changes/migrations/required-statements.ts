@@ -62,7 +62,7 @@ function schedulerPins(cluster: MigratedCluster): readonly Pin[] {
       path: [["target compose"], ["scheduler", "crontab not-inherited"]],
       why: "the build would fail, because a scheduled backup on Compose now needs `scheduler crontab`",
       alternative:
-        "Backups only run if the host's crontab has the line from the top of compose.yaml. Check that with " +
+        "Backups only run if the host's crontab has the line from install-milvus.txt. Check that with " +
         "`crontab -l`.",
     },
   ];

@@ -113,13 +113,12 @@ export async function adopt(
     unsaved,
     notes: adopter.notes(view, given),
     folder: files.folder,
-    proof,
   });
   return {
     program: program.source.text,
     report,
     diagnostics: program.diagnostics,
-    adoption: { ownFile: program.ownFile },
+    adoption: { ownFile: program.ownFile, hasParent: Boolean(view.hasParent) },
     script: proofScript(proof, files.folder),
   };
 }

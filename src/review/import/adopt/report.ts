@@ -14,7 +14,7 @@ import { objectsIn, titleOf } from "../../../compiler/read/kubernetes/objects.ts
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Script } from "../../changes/procedures/script.ts";
-import { type Commands, untilFailure } from "../../changes/shell.ts";
+import type { Commands } from "../../changes/shell.ts";
 import { shownStore } from "../../changes/stores.ts";
 import { rows } from "../accounts.ts";
 import type { Note } from "../draft.ts";
@@ -37,11 +37,10 @@ export interface Adoption {
   readonly unsaved: readonly Note[];
   readonly notes: readonly string[];
   readonly folder: string;
-  readonly proof: Commands;
 }
 
 export function renderAdoption(adoption: Adoption): string {
-  const { claim, view, program, passwords, passwordFile, folder, proof } = adoption;
+  const { claim, view, program, passwords, passwordFile, folder } = adoption;
   const ownPlace = program.ownFile?.name ?? "the cluster file's `set` statements";
   const passwordPlace = `${folder === "." ? "" : `${folder}/`}${passwordFile}`;
   return [
@@ -71,10 +70,6 @@ export function renderAdoption(adoption: Adoption): string {
       ...linesOf(otherObjects(view)),
       "Any problems in your files were imported too. To list them, run `milvusc check`.",
     ]),
-    ...section(
-      "To compare the cluster file with the running cluster, without changing anything",
-      untilFailure(inFolder(folder, proof)),
-    ),
   ].join("\n");
 }
 

@@ -1,5 +1,6 @@
 /** What `apply` decides about a Helm release: whether it exists, what may be deleted, and what a patch costs. */
 import { describe, expect, test } from "vitest";
+import { graceFields } from "../../../../src/compiler/emit/charts/patches.ts";
 import {
   findOtherRestarts,
   hasOtherTemplates,
@@ -15,7 +16,6 @@ import { readRelease } from "../../../../src/operate/cluster/helm/release.ts";
 import { titleOf } from "../../../../src/operate/cluster/kubernetes/objects.ts";
 import { Tools } from "../../../../src/operate/cluster/tools.ts";
 import { partsNamed } from "../../../../src/review/changes/subject.ts";
-import { graceFields } from "../../../../targets/helm/header.ts";
 
 const place = { name: "apps", instance: "shop" };
 

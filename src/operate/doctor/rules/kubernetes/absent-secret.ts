@@ -11,7 +11,7 @@ export const absentSecret = defineSystemRule({
   why: "Kubernetes won't start a container until every Secret and ConfigMap that it refers to exists in its namespace.",
   help:
     "Create it in this namespace, and the pods will start automatically. If milvusc generated your " +
-    "manifests or Helm values, the comments at the top of those files have the command.",
+    "manifests or Helm values, install-milvus.txt in their folder has the command.",
   source: "kubernetes.io/docs/concepts/configuration/secret",
   messages: { absent: message`${"what"} doesn't exist` },
   check(system, report) {
