@@ -18,7 +18,6 @@ cluster demo standalone <
   attu
   expose client 127.0.0.1:19530
   expose attu 127.0.0.1:3000
-  target compose { data-check-script extends }
 >
 `,
   },

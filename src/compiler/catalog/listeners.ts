@@ -162,6 +162,10 @@ export const hostPortTable = once((deployment: Deployment): ReachTable => {
 });
 
 /** Whether Milvus starts with the well-known root password, although the cluster file gives it another. */
-export function ignoresRootPassword({ authorization, rootPassword, milvusVersion }: Deployment): boolean {
+export function ignoresRootPassword({
+  authorization,
+  rootPassword,
+  milvusVersion,
+}: Deployment): boolean {
   return authorization && rootPassword !== undefined && !hasFeature(milvusVersion, "rootPassword");
 }

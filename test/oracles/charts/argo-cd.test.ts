@@ -256,7 +256,9 @@ withOracle("argo-cd", find, () => {
         "cluster.mvs": programWith("", "storage pulsar, etcd(3), minio"),
       })),
     );
-    for (const [, command] of sites[0].read("deploy/prod/install-milvus.txt").matchAll(/^Then: +(.*)/gm))
+    for (const [, command] of sites[0]
+      .read("deploy/prod/install-milvus.txt")
+      .matchAll(/^Then: +(.*)/gm))
       succeed("sh", ["-c", command]);
     kubectl(`-n ${sites[0].name} rollout status deployment`);
 

@@ -72,7 +72,9 @@ withOracle("helm", find, ({ helm, server }) => {
       ${write("pear-passwords.yaml", install === "." ? { milvus: passwords } : passwords)}`);
     const flags = `--release pear --namespace ${namespace} --chart ${version} --out cluster.mvs`;
     const commands = async (file) =>
-      (await shell(`milvusc import ${file} ${flags} --script compare.sh 2>&1`)).match(/sh compare\.sh/g);
+      (await shell(`milvusc import ${file} ${flags} --script compare.sh 2>&1`)).match(
+        /sh compare\.sh/g,
+      );
     const get = (what) => shell(`helm get ${what} pear --namespace ${namespace}`);
     const state = async () => [
       await get("metadata"),
