@@ -5,7 +5,6 @@ import { chartName, chartRepository } from "../../src/compiler/catalog/charts/in
 import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
 import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
-import { drainFields, drainSeconds, graceFields } from "../../src/compiler/emit/charts/patches.ts";
 import {
   describeStartScript,
   startScriptSteps,
@@ -18,6 +17,7 @@ import {
 import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
 import { applyFile, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Form } from "../../src/compiler/emit/target.ts";
+import { drainFields, drainSeconds, graceFields } from "../../src/compiler/model/chart-patches.ts";
 import { gitOpsNames, gitOpsOf } from "../../src/compiler/model/gitops.ts";
 import { passwordsOf } from "../../src/compiler/model/own-values.ts";
 import { withRepeatedLogin } from "./stores.ts";

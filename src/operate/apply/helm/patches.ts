@@ -1,7 +1,7 @@
 /** Plans the fields that the chart has no value for: the patches that a Deployment lacks, and those that must go. */
 
 import { chartSeconds, type Patch } from "../../../../targets/helm/header.ts";
-import { drainFields, graceFields } from "../../../compiler/emit/charts/patches.ts";
+import { drainFields, graceFields } from "../../../compiler/model/chart-patches.ts";
 import { compareValues, type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { Grace } from "../../../review/changes/stop-times.ts";

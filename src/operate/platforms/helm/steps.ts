@@ -1,7 +1,7 @@
 /** What `helm upgrade` alone gets wrong: the count of a role that gets a range, and the patches of the header. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { readPatches } from "../../../compiler/emit/charts/patches.ts";
+import { readPatches } from "../../../compiler/model/chart-patches.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { DroppedCount } from "../../../review/changes/platform.ts";
