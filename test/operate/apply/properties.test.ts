@@ -69,13 +69,15 @@ async function prepared(texts) {
   return world;
 }
 
+/** A run that needs a second attempt also has one more revision. */
 const withoutLock = (world) =>
   JSON.parse(
-    JSON.stringify(world.state(), (_, value) =>
-      Array.isArray(value)
-        ? value.filter((item) => !String(item).includes("milvusc-lock") || Array.isArray(item))
-        : value,
-    ),
+    JSON.stringify(world.state(), (_, value) => {
+      if (typeof value === "string") return value.replace(/,\\"revisions\\":\[.*\}\]/, "");
+      return Array.isArray(value)
+        ? value.filter((item) => !/milvusc-(?:lock|revisions)/.test(item) || Array.isArray(item))
+        : value;
+    }),
   );
 
 describe.each(histories)("%s", (_, texts) => {

@@ -8,11 +8,14 @@ import { compileFor } from "./pairs.ts";
 const slow = { timeout: 900_000 };
 const sized = (count) => `querynode ${count} { cpu 1; memory 4Gi }`;
 
-/** Each `apply` that changes something writes its time into the saved state. */
-function withoutTimes(state) {
-  const title = "ConfigMap milvusc-record-shop";
-  const text = JSON.stringify(state[title]).replace(/\d{4}-\d\d-\d\dT[\d:]+Z/g, "TIME");
-  return { ...state, [title]: JSON.parse(text) };
+/** Each run that changes something adds a revision to the saved state, so only the identity of its objects stays. */
+function withoutHistory(state) {
+  return Object.fromEntries(
+    Object.entries(state).map(([title, object]) => [
+      title,
+      /milvusc-(?:record|revisions)/.test(title) ? object.id : object,
+    ]),
+  );
 }
 
 /** Defines the tests. `open` returns a namespace, and puts one release of Helm on the PATH. */
@@ -77,7 +80,7 @@ export function testRelease(open) {
     ]);
 
     expect((await apply("distributed", ranged)).removed).toContain("Deployment shop-milvus-attu");
-    expect(withoutTimes(await cluster.read())).toEqual(withoutTimes(before));
+    expect(withoutHistory(await cluster.read())).toEqual(withoutHistory(before));
     expect((await readRole("querynode")).replicas).toBe(3);
     expect((await apply("distributed", ranged)).outcome).toBe("unchanged");
   });
@@ -91,11 +94,13 @@ export function testRelease(open) {
     before["Secret shop-minio"].id = expect.any(String);
     const staying = Object.entries(before).filter(([, { holdsData }]) => holdsData);
     expect(staying.map(([title]) => title)).toContain("Secret shop-minio");
-    expect(await cluster.read()).toEqual(Object.fromEntries(staying));
+    expect(withoutHistory(await cluster.read())).toEqual(
+      withoutHistory(Object.fromEntries(staying)),
+    );
 
     await apply("distributed", ranged);
-    expect(withoutTimes(await cluster.read())).toMatchObject(
-      withoutTimes(Object.fromEntries(staying)),
+    expect(withoutHistory(await cluster.read())).toMatchObject(
+      withoutHistory(Object.fromEntries(staying)),
     );
   });
 

@@ -186,7 +186,7 @@ async function expectDestroyed(cluster, checkout, before) {
 
   const select = (state, isWanted) =>
     Object.fromEntries(Object.entries(state).filter(([title]) => isWanted(title)));
-  const isNoRecord = (title) => !title.includes("milvusc-record");
+  const isNoRecord = (title) => !/milvusc-(?:record|revisions)/.test(title);
   const staying = Object.keys(before).filter(
     (title) => before[title].holdsData || before[title].isCopy,
   );

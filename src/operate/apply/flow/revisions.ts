@@ -151,6 +151,7 @@ export async function recordWorking(session: Session, plan: Plan): Promise<void>
 /** The cluster is the same whether or not this works, and the next `apply` makes up for it. */
 async function saveHistory(session: Session, write: () => Promise<void>): Promise<void> {
   const failure = await catchFailure(withLock(session, write));
+  session.installer.tools.stopIfInterrupted();
   if (failure)
     session.output.error(`warning: couldn't update the cluster's history: ${failure.message}\n`);
 }

@@ -120,7 +120,9 @@ describe("a StatefulSet", () => {
     ...members("new pending")[0],
     status: {
       phase: "Pending",
-      conditions: [{ type: "PodScheduled", status: "False", reason: "Unschedulable" }],
+      conditions: [
+        { type: "PodScheduled", status: "False", reason: "Unschedulable", message: "no node" },
+      ],
     },
   };
   const scaleUp = {
