@@ -41,7 +41,7 @@ export interface ScriptStep {
 }
 
 const fitsOneChange =
-  "The script only fits this change. If the cluster file or milvusc has changed since, it asks you to generate it again.";
+  "The script only fits this change. If the cluster file or milvusc has changed since, generate it again.";
 
 export function renderMoveScript(moves: readonly ScriptedMove[], place: ScriptPlace): string {
   const run = `sh ${pathWord(place.fileName)}`;

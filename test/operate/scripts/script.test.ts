@@ -37,7 +37,7 @@ test("a plain build has one script for all its folders", async () => {
   const script = (await milvusc(["build", "--script", "move.sh"], { files })).files["move.sh"];
   expect(script.match(/milvusc apply .*/g)).toEqual(
     ["a", "b"].map(
-      (name) => `milvusc apply cluster.mvs --cluster ${name} --target compose --out ${name}`,
+      (name) => `milvusc apply cluster.mvs --target compose --cluster ${name} --out ${name}`,
     ),
   );
 });

@@ -26,7 +26,7 @@ import { compileProgram, withVersion } from "./versions.ts";
 
 type Drift = Pick<Plan, "fields" | "kept" | "hasAddedFields">;
 
-/** Throws unless the user has given the hotfixes up with OVERWRITE=1. `plan` compares the cluster with the new files. */
+/** Throws unless OVERWRITE=1 gives the hotfixes up. `plan` compares the cluster with the new files. */
 export async function refuseHotfixes(
   cluster: ProcedureSession,
   procedure: Procedure,
@@ -48,11 +48,12 @@ export async function refuseHotfixes(
   ];
   if (lines.length === 0) return;
 
+  const afterEdit = request.launch ? ", build, and generate the script again" : "";
   throw new Failure(
     "the running cluster differs from the generated files, and this would undo the differences",
     [
       ...lines,
-      `If they are hotfixes, add them to the cluster file${request.launch ? ", build, and generate the script again" : ""}.`,
+      `If they are hotfixes, add them to the cluster file${afterEdit}.`,
       "If the files are newer than the cluster, apply them first. To discard the differences, set OVERWRITE=1.",
     ],
   );

@@ -1,4 +1,4 @@
-/** Decides what a step of upgrade.sh or move.sh does. It runs the same stages as an option of `apply`, or some of them. */
+/** Decides what a step of upgrade.sh or move.sh does. It runs some of the stages of an option of `apply`. */
 
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import type { View } from "../../../compiler/read/view.ts";

@@ -126,7 +126,8 @@ export class ComposeFiles {
       const mounted = mountedAt(container, path);
       if (mounted !== location)
         throw new Failure(
-          `the ${workload.name} container stores its data in ${mounted ?? "no volume"}, but these files point to ${location}`,
+          `the ${workload.name} container stores its data in ${mounted ?? "no volume"}, ` +
+            `but these files point to ${location}`,
           ["Use the folder, Compose files and .env file that the cluster was started from."],
         );
     }
@@ -179,7 +180,8 @@ export class ComposeFiles {
     if (others.length === 0) await this.run(["down"]);
     else
       site.run.print(
-        `Milvus was removed from project "${site.project}", but these other containers remain: ${others.map(nameOf).join(" ")}`,
+        `Milvus was removed from project "${site.project}", but these other containers remain: ` +
+          others.map(nameOf).join(" "),
       );
   }
 }

@@ -59,7 +59,7 @@ export class ProjectJobLock {
     return `Only if you have finished it by hand, run: docker rm ${this.#project}-milvusc-job-${this.#number}`;
   }
 
-  /** Throws if a run holds the lock, or if another job is unfinished. `finish` is the command that finishes this one. */
+  /** Throws if a run holds the lock, or if another job is unfinished. The command `finish` finishes this one. */
   async take(job: string, finish: string): Promise<void> {
     const { tools, program } = this.#engine;
     const { environment } = tools;

@@ -39,7 +39,8 @@ export async function checkDestinations(
   if (filled.length === 0) return;
 
   throw new Failure("nothing was changed, because a new location already contains files", [
-    "If they are from an earlier migration, they are missing the newer rows. To DELETE them, run this and then try again:",
+    "If they are from an earlier migration, they are missing the newer rows.",
+    "To DELETE them, run this and then try again:",
     ...filled.map((to) => `  ${isFolder(to) ? "sudo rm -r" : "docker volume rm"} ${shellWord(to)}`),
     "To start Milvus on those files instead, add `allow data-left-behind` to the cluster file and build again.",
   ]);
@@ -69,7 +70,8 @@ async function requireUnmounted({ engine }: Site, to: string): Promise<void> {
   );
   if (users.length > 0)
     throw new Failure(
-      `the new location ${to} may already contain the current data, because these containers use it: ${users.map(nameOf).join(" ")}`,
+      `the new location ${to} may already contain the current data, because these containers use it: ` +
+        users.map(nameOf).join(" "),
       ["If the data was already migrated, get the newer files from Git."],
     );
 }

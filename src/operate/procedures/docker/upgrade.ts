@@ -314,7 +314,7 @@ export class ComposeUpgrade implements Job {
     return images.some(isOld) ? undefined : images[0];
   }
 
-  /** The job notes each location, in case somebody removes the containers. Backups and metrics don't go back in time. */
+  /** The job notes each location, in case somebody removes the containers. Backups and metrics aren't copied. */
   async #findStores(): Promise<readonly StoreData[]> {
     const site = this.#site;
     const { running } = this.#task;
@@ -332,7 +332,8 @@ export class ComposeUpgrade implements Job {
       const location = container ? mountedAt(container, path) : noted?.slice(name.length + 1);
       if (!location)
         throw new Failure(
-          `couldn't find the data of service "${workload.name}", because none of its containers has a volume or folder at ${path}`,
+          `couldn't find the data of service "${workload.name}", ` +
+            `because none of its containers has a volume or folder at ${path}`,
           [
             "Create the containers from the files that were last applied: docker compose up --no-start",
           ],

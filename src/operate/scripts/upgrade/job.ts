@@ -37,7 +37,7 @@ export function createCopyingJob(context: UpgradeContext): UpgradeJob {
       })),
       {
         name: "rollback",
-        summary: `DELETES the current data, restores the copy, builds the reverted cluster file and starts Milvus ${from}`,
+        summary: `DELETES the current data, restores the copy, and starts Milvus ${from} from the reverted file`,
       },
       { name: "delete-copy", summary: "DELETES the rollback copy, if Milvus is running" },
     ],

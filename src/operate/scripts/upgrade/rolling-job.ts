@@ -1,7 +1,7 @@
 /**
- * Describes the steps of a rolling upgrade, which replaces Milvus' roles one by one while it runs. It has two ways back. If
- * no new pod has started, `cancel` applies the old files again. Otherwise `restore` restores the backup into a new
- * cluster, which is called the copy here.
+ * Describes the steps of a rolling upgrade, which replaces Milvus' roles one by one while it runs. It has two ways
+ * back. If no new pod has started, `cancel` applies the old files again. Otherwise `restore` restores the backup into a
+ * new cluster, which is called the copy here.
  */
 
 import { hasErrors } from "../../../base/diagnostics/diagnostic.ts";

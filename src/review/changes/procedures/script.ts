@@ -18,7 +18,7 @@ export interface Script {
   readonly parts: readonly ScriptPart[];
   /** The function that runs instead of `parts` if the script gets the argument `back`. */
   readonly back?: ScriptPart;
-  /** Set if the parts call the library that locks a Compose project. Such a script has `back`, and also takes `check`. */
+  /** Set if the parts call the library that locks a Compose project. The script then also takes `check`. */
   readonly isLocked?: boolean;
 }
 
