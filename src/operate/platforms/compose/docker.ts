@@ -35,21 +35,9 @@ export function hasOwnName({ name, node }: Workload): boolean {
   return get(node, "labels", serviceLabel)?.value === name;
 }
 
-/** The services that only `before` has, as words for the shell. */
-export function goneServices(before: readonly View[], { workloads }: View): string {
-  const names = new Set(ownServices(...before));
-  for (const { name } of workloads) names.delete(name);
-  return [...names].map(shellWord).join(" ");
-}
-
 /** Asks Compose for the name of the project, which `.env` can change. */
-function projectOf(compose: string): string {
+function _projectOf(compose: string): string {
   return `$(${compose} config | sed -n 's/^name: //p' | tr -d '"')`;
-}
-
-/** Removes the containers of services that the file does not have. */
-export function removeServices(compose: string, names: string): Commands {
-  return names === "" ? [] : removeFrom(projectOf(compose), names);
 }
 
 /**
