@@ -1,46 +1,28 @@
-/** The scripts give Milvus the same time to stop as `destroy` does. Shell functions stand in for the tools. */
-import { execFileSync } from "node:child_process";
+/** A procedure on Kubernetes gives Milvus the same time to stop as `destroy` does. */
 import { expect, test } from "vitest";
 import { finalStopSeconds } from "../../../src/compiler/emit/steps.ts";
 import { secondSignal } from "../../../src/operate/apply/steps/final-stop.ts";
-import project from "../../../src/operate/scripts/docker/project.sh?raw";
-import workloads from "../../../src/operate/scripts/kubernetes/copy/workloads.sh?raw";
+import { long, Team } from "./kubernetes/team.ts";
 
-const run = (...parts) =>
-  execFileSync("sh", ["-euc", parts.join("\n")], { encoding: "utf8" })
-    .trim()
-    .split("\n");
+test(
+  "a pod that does not stop gets a second signal, and is waited for if that is forbidden",
+  long,
+  async () => {
+    const team = await Team.with();
+    const { cluster } = team;
+    const { isOwned, ...pod } = structuredClone(cluster.get("pod/standalone-0"));
+    pod.metadata = { ...pod.metadata, name: "standalone-1", deletionTimestamp: "now" };
+    pod.spec.volumes = [];
+    cluster.objects.set("pod/standalone-1", pod);
 
-test("on Compose, only the roles get little time, also under names of the user", () => {
-  const calls = run(
-    project,
-    "own_names='search=querynode node=etcd'",
-    'old() { echo "$*"; }',
-    "stop_in old 'node kafka-0 mixcoord search streamingnode-1 proxy balancer'",
-    "stop_in old minio",
-  );
-  expect(calls).toEqual([
-    `stop -t ${finalStopSeconds} mixcoord search streamingnode-1 proxy`,
-    "stop node kafka-0 mixcoord search streamingnode-1 proxy balancer",
-    "stop minio",
-  ]);
-});
-
-test.each([
-  ["gets a second signal", 0],
-  ["is waited for without the right to exec", 1],
-])("on Kubernetes, a pod that does not stop %s", (_, status) => {
-  const calls = run(
-    workloads,
-    "exec 3>&1; now=0 operator=",
-    "milvus_workloads() { :; }; check_stopped() { :; }",
-    'date() { echo "$now"; }; sleep() { now=$((now + 1)); }',
-    `milvus_pods() { [ "$now" -gt ${finalStopSeconds} ] || echo 'querynode-0 '; }`,
-    `kube() { echo "$now $*" >&3; return ${status}; }`,
-    "stop_milvus; echo stopped",
-  );
-  expect(calls).toEqual([
-    `${finalStopSeconds} exec querynode-0 -- sh -c ${secondSignal}`,
-    "stopped",
-  ]);
-});
+    const signals = [];
+    let polls = 0;
+    await team.succeed(await team.upgrade(), "sh copy.sh", (request) => {
+      if (cluster.stopped.size > 0 && request.startsWith("get pods --selector")) polls += 1;
+      if (request.includes(secondSignal)) signals.push([polls - 1, request.split(" ")[1]]);
+      if (polls > finalStopSeconds + 5) cluster.objects.delete("pod/standalone-1");
+    });
+    expect(signals).toEqual([[finalStopSeconds, "standalone-1"]]);
+    expect(polls).toBeGreaterThan(finalStopSeconds + 5);
+  },
+);

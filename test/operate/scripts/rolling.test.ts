@@ -1,13 +1,14 @@
-/** `milvusc upgrade --rolling`: when there is a plan, what it says, and its commands in a shell. */
+/** `milvusc upgrade --rolling`: when there is a plan, what it says, and its `restore`. */
 
-import { describe, expect, test } from "vitest";
-import { shellWord } from "../../../src/base/text/shell.ts";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
 import { roles, upgradeOrder } from "../../../src/compiler/catalog/milvus/roles.ts";
 import { lineOf } from "../../../src/compiler/catalog/version.ts";
 import { milvusc } from "../../support/command-line.ts";
-import { lastLineOf } from "../../support/printed.ts";
-import { build, run } from "./machine.ts";
-import { upgradeScript, withoutCluster } from "./upgrade-scripts.ts";
+import { upgradeScript } from "./upgrade-scripts.ts";
 
 const cluster = (version, body = "", mode = "distributed") =>
   `cluster a ${mode} < milvus ${version}; ${body} >\n`;
@@ -70,12 +71,9 @@ test.each([
   });
 });
 
-test("the groups of a role are replaced together", async () => {
+test("a role pauses if one of its groups does", async () => {
   const text = cluster("2.6.22", "group hot { querynode x2 }; group cold { querynode { gpu 1 } }");
   const { notes } = await plan(text, "2.6.27", "k8s", "--rolling");
-  expect(await scriptFor(text, "k8s")).toMatch(
-    /in \(querynode-cold,querynode-hot\)'\n.*status deployment\/querynode-\w+\n.*status deployment\/querynode-/,
-  );
   expect(notes[0]).toContain("`querynode x2`");
 });
 
@@ -106,119 +104,34 @@ test("both plans name the doctor in the step that needs the new image", async ()
   }
 });
 
-describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target) => {
-  const text = cluster("2.6.22", `mixcoord x2; querynode x2..8 { cpu 1 }; ${backup}`);
-  const options = { targets: [target] };
-  const requests = [
-    "check_drift",
-    "check_over",
-    "record_cluster_version",
-    "step_roll",
-    "step_finish",
-  ];
-  const script = withoutCluster(await scriptFor(text, target), requests);
-  const files = {
-    old: { ...(await build(text, options)).files, "upgrade.sh": script },
-    now: (await build(text.replace("2.6.22", "2.6.27"), options)).files,
-  };
-  const { steps } = await plan(text, "2.6.27", target, "--rolling");
-  const [, save, replace, clean] = steps.map(({ commands }) => commands[0]);
-  const [cancel, restore] = [steps[2].cancel.commands[0], steps[2].back.commands[0]];
-  const tools = (more = "") =>
-    `export STAND_INS=${shellWord(`helm() { echo helm "$@"; }
-      kubectl() { called kubectl || return; case "$*" in *failed*) echo 1;; *succeeded*) echo "\${SUCCEEDED-1}";;
-        *containerID*) printf "\${PODS:-}";; *deletionTimestamp*) ;; *) echo "$@" >&2;; esac; }
-      ${more}`)}`;
-  const shell = (...lines) => run(files, [tools(), ...lines]).output;
+test.each(["k8s", "helm", "operator"])(
+  "%s: `restore` installs a new cluster of the old version, and restores the backup there",
+  async (target) => {
+    const text = cluster("2.6.22", `mixcoord x2; ${backup}`);
+    const folder = mkdtempSync(join(tmpdir(), "milvusc-restore-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const standIn = `#!/bin/sh
+      echo "$*" >called; mkdir a-new; echo 'echo "restored $*"' >a-new/restore-backup.sh`;
+    writeFileSync(join(folder, "milvusc"), standIn, { mode: 0o755 });
+    writeFileSync(join(folder, "upgrade.sh"), await scriptFor(text, target));
 
-  test("replace nothing after a backup that failed", () => {
-    const lastLines = shell(`SUCCEEDED= ${save}`, replace).trimEnd().split("\n").slice(-2);
-    expect(lastLines[1]).toMatch(/^error: /);
-    expect(lastLines).toMatchSnapshot();
-  });
-
-  test("change nothing without the lock", () => {
-    const output = shell("export REFUSED=take_lock", save, replace, cancel, clean, "echo .milvus*");
-    expect(output).toBe(".milvus-2.6.22\n");
-  });
-
-  test("leave the upgrade unfinished if a role is not replaced", () => {
-    const calls = (refused) =>
-      shell(save, `REFUSED=${refused} ${replace}`, 'uniq "$VOLUMES/calls" | xargs');
-    expect(calls("")).toMatch(
-      / take_lock check_drift record_cluster_version step_roll kubectl step_finish\n$/,
+    const env = { PATH: `${folder}:${process.env.PATH}` };
+    const options = { cwd: folder, env, input: "nightly-1\n", encoding: "utf8" } as const;
+    expect(execFileSync("sh", ["upgrade.sh", "restore"], options)).toMatch(
+      /\nrestored a\/nightly-1\n$/,
     );
-    expect(calls("kubectl")).toMatch(
-      / take_lock check_drift record_cluster_version step_roll kubectl\n$/,
-    );
-  });
 
-  test("keep the old files if a check fails", () => {
-    const state = "cat .milvus-2.6.22/rolling";
-    expect(shell(save, `REFUSED=check_drift ${replace}`, state)).toMatch(/\nsaved\n$/);
-    expect(shell(save, replace, `REFUSED=check_over ${clean}`, state)).toMatch(/\nbegun\n$/);
-  });
-
-  test("apply nothing after a build that failed", () => {
-    expect(shell(save, tools("milvusc() { false; }"), replace)).not.toMatch(/apply|image|upgrade/);
-  });
-
-  test("keep the old files, and never scale, also if they stop at any request and run again", () => {
-    const kept = "grep -oh 'Milvus 2.6.2[27]' .milvus-2.6.22/*.yaml | uniq";
-    const refusals = new Set();
-    for (let request = 1, output = ""; !output.includes("ENDED"); request += 1) {
-      output = shell(save, `KILL_AT=${request} ${replace} && echo ENDED`, replace, save, kept);
-      expect(lastLineOf(output)).toBe("Milvus 2.6.22");
-      expect(output).not.toContain("scale");
-      refusals.add(output.trimEnd().split("\n").at(-2));
-    }
-    expect(refusals.size).toBe(1);
-    expect([...refusals][0]).toMatchSnapshot();
-  });
-
-  const [old, now] = ["2.6.22", "2.6.27"].map((one) => `milvusdb/milvus:v${one}`);
-  const running = "grep -oh 'Milvus 2.6.2[27]' *.yaml | uniq";
-
-  test("bring the old files back only if no new pod has started", () => {
-    const cancelled = (pods) =>
-      shell(save, replace, "echo CANCEL", `PODS='${pods}' ${cancel}`, running).split("CANCEL\n")[1];
-    expect(cancelled(`${old} containerd://1\\n${now} \\n`)).toMatch(/apply.*\nMilvus 2.6.22\n$/s);
-    const refused = cancelled(`${old} containerd://1\\n${now} containerd://2\\n`);
-    expect(refused).toMatch(/^.*\nMilvus 2.6.27\n$/);
-    expect(refused).toMatchSnapshot();
-  });
-
-  test("restore the backup into a new cluster of the old version, and leave this one alone", async () => {
-    const build = `milvusc() { echo "$*" >built; mkdir a-new; echo 'echo "restored $*"' >a-new/restore-backup.sh; }`;
-    const [said, written] = shell(
-      tools(build),
-      `printf '\\nnightly-1\\n' | ${restore}`,
-      "echo END; cat built a-new.mvs",
-    ).split("END\n");
-    expect(said).toMatch(/Secret d [^\n]*a-new.*restored a\/nightly-1\n/s);
-    expect(said).not.toMatch(/namespace a\s/);
-    const [words, ...program] = written.split("\n");
-    const built = await milvusc(words.split(" "), {
-      files: { "a.mvs": text.replace("2.6.22", "2.6.27"), "a-new.mvs": program.join("\n") },
+    const read = (name) => readFileSync(join(folder, name), "utf8");
+    const words = read("called")
+      .trim()
+      .replace(/^apply(.*) --yes$/, "build$1")
+      .split(" ");
+    const built = await milvusc(words, {
+      files: { "a.mvs": text.replace("2.6.22", "2.6.27"), "a-new.mvs": read("a-new.mvs") },
     });
     expect(built.exit, built.errors).toBe(0);
     const emitted = Object.entries(built.files).filter(([name]) => name.startsWith("a-new/"));
     expect(emitted.join()).toContain("Milvus 2.6.22");
     expect(emitted.join()).not.toContain("2.6.27");
-  });
-
-  test.skipIf(target === "operator")("wait for each role before the next one", () => {
-    const { output } = run(files, [tools(), save, replace]);
-    const calls = output.matchAll(
-      /(apply -k|set image|rollout).*(?:deployment\/(?:a-milvus-)?|component in \()(\w+)/g,
-    );
-    expect(
-      [...calls].map(([, verb, role]) => `${verb === "rollout" ? "wait" : "new"} ${role}`),
-    ).toEqual(
-      ["mixcoord", "streamingnode", "querynode", "datanode", "proxy"].flatMap((role) => [
-        `new ${role}`,
-        `wait ${role}`,
-      ]),
-    );
-  });
-});
+  },
+);

@@ -41,6 +41,13 @@ export class Cluster {
   volumeOf = (pod, name) =>
     this.pvc(pod.spec.volumes.find((one) => one.name === name)?.persistentVolumeClaim.claimName);
 
+  /** Returns a function that brings back the present state. */
+  save() {
+    const { objects, release, stopped } = this;
+    const saved = structuredClone({ objects, release, stopped });
+    return () => Object.assign(this, structuredClone(saved));
+  }
+
   get(key) {
     return this.objects.get(key) ?? refuse("NotFound", `${key} not found`);
   }

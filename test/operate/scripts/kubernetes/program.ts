@@ -76,6 +76,9 @@ export class Program {
       canAnswer: reply !== undefined,
       interruption: this.#interruption.signal,
       answer: async () => reply?.(this.#said.trimEnd().split("\n").at(-1)) ?? "",
+      async awaitEnter() {
+        return (await this.answer()) !== "";
+      },
       isRunning: (id: number) => living.has(id),
       startOf: () => "1",
     };

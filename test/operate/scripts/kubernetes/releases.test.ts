@@ -1,7 +1,6 @@
 /** The scripts for the chart and for the operator. As in all tests of this folder, no neighbour may change. */
 
 import { expect, test } from "vitest";
-import { lastLineOf } from "../../../support/printed.ts";
 import { at, long, Team } from "./team.ts";
 
 const program = (settings = "", statements = "") =>
@@ -85,15 +84,19 @@ test("an upgrade waits for an operator that calls the stopped Milvus ready", lon
   const { reconcile } = cluster;
   cluster.reconcile = () => undefined;
   let [isResumed, looks] = [false, 0];
-  const { output } = await team.succeed(folder, "sh next.sh", (request) => {
-    isResumed ||= request.includes("pause-reconcile-");
-    if (isResumed && request.startsWith("get pods") && ++looks === 2) {
+  await team.succeed(folder, "sh next.sh", (request) => {
+    isResumed ||= request.includes('pause-reconcile":null');
+    if (
+      isResumed &&
+      request.startsWith("get deployments,statefulsets,jobs,pods") &&
+      ++looks === 8
+    ) {
       cluster.reconcile = reconcile;
       cluster.settle();
     }
   });
 
-  expect(lastLineOf(output)).toMatchSnapshot();
+  expect([looks >= 8, milvusOf(team).replicas]).toEqual([true, 1]);
   const { annotations } = cluster.get("deployment/a-milvus-standalone").metadata;
   expect(annotations).not.toHaveProperty(["milvusc/stopped-for"]);
 });

@@ -33,24 +33,12 @@ const stores = ["etcd", "minio"];
 
 const standIns = {
   helm: '#!/bin/sh\nexec kubectl helm "$@"',
-  "upgrade-parent": "#!/bin/sh\nexec helm upgrade a values.yaml -f values.yaml",
-  milvusc: `#!/bin/sh
-    for last; do :; done
-    case $* in
-      apply*) shift; exec milvusc-apply "$@" ;;
-      upgrade*) mkdir -p "\${last%/*}"; cp ../upgrade.sh "$last" ;;
-      *--stage*) mkdir -p "$last" && cp staged/deploy/* "$last" ;;
-      *) cp upgraded/deploy/* deploy ;;
-    esac`,
 };
-
-/** The owner of a parent chart upgrades it when a script asks for that. */
-const withOwner = (text) => text.replaceAll("read -r _ </dev/tty", "upgrade-parent");
 
 function writeFiles(folder, files) {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), withOwner(text), { mode: 0o755 });
+    writeFileSync(join(folder, name), text, { mode: 0o755 });
   }
 }
 
@@ -74,10 +62,13 @@ export class Team {
   static #create(asOnMac = false) {
     const team = new Team();
     onTestFinished(() => rmSync(team.root, { recursive: true }));
+    // The cluster files with a `backup` name this Secret.
+    const data = { accesskey: btoa("backup-user"), secretkey: btoa("backup-password") };
+    team.cluster.create({ apiVersion: "v1", kind: "Secret", metadata: { name: "d" }, data });
     const bin = join(team.root, "bin");
     writeFiles(bin, { ...standIns, ...(asOnMac && { sh: '#!/bin/sh\nexec bash "$@"' }) });
     symlinkSync(join(import.meta.dirname, "kubectl.sh"), join(bin, "kubectl"));
-    symlinkSync(join(import.meta.dirname, "milvusc.sh"), join(bin, "milvusc-apply"));
+    symlinkSync(join(import.meta.dirname, "milvusc.sh"), join(bin, "milvusc"));
     if (asOnMac) symlinkSync(oldestAwk, join(bin, "awk"));
     return team;
   }
@@ -145,7 +136,12 @@ export class Team {
     const names = isRolling
       ? ["save", "next", "cancel", "clean"]
       : ["copy", "cancel", "next", "rollback", "clean"];
-    const scripts = names.map((name, at) => [`${name}.sh`, blocks[at]]);
+    // As the plan says, the user edits the cluster file before `upgrade`, and reverts that before going back.
+    const edit = (name) => `cp ${name === "next" ? "upgraded" : "staged"}/cluster.mvs .`;
+    const scripts = names.map((name, at) => [
+      `${name}.sh`,
+      name === "clean" ? blocks[at] : `${edit(name)}\nexec ${blocks[at]}`,
+    ]);
     const folder = this.checkout({ ...planned, ...Object.fromEntries(scripts) }, planned);
     writeFiles(join(folder, "upgraded"), await built(text.replace("2.6.26", "2.6.27")));
     return folder;

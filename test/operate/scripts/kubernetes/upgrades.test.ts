@@ -10,10 +10,11 @@ test.each(["spares", "snapshots"])("upgrade and rollback with %s", long, async (
   cluster.isKubectlOld = method === "snapshots";
   if (method === "snapshots")
     cluster.create({ kind: "VolumeSnapshotClass", metadata: { name: "c" }, driver: "disk" });
-  const names = () => [...cluster.objects.keys()].sort();
+  // The saved state stays with the data.
+  const names = () => [...cluster.objects.keys()].filter((key) => !/-(?:record|revisions)-/.test(key)).sort();
   const image = () => cluster.get("pod/standalone-0").spec.containers[0].image;
   const before = names();
-  const rehearsal = await team.succeed(await team.upgrade(), "REHEARSE=1 sh copy.sh");
+  const rehearsal = await team.succeed(await team.upgrade(), "sh upgrade.sh check");
   expect(rehearsal.output).toMatch(/downtime: \d/);
   expect(rehearsal.output).toMatch(
     /:\n {2}statefulset\/etcd\n {2}statefulset\/minio\n {2}statefulset\/standalone\n\S/,
@@ -60,7 +61,7 @@ test("a copy that is outdated or damaged is not used", long, async () => {
   await team.fail(folder, "sh next.sh");
   await team.fail(folder, "sh rollback.sh");
 
-  await team.succeed(folder, "sh upgrade.sh copy upgrade");
+  for (const step of ["copy", "next"]) await team.succeed(folder, `sh ${step}.sh`);
   team.cluster.pvc("data-minio-0-2-6-26").rows = "damaged";
   await team.fail(folder, "sh rollback.sh");
   team.expectRunning();
@@ -69,8 +70,8 @@ test("a copy that is outdated or damaged is not used", long, async () => {
 test("a copy keeps moves out, serves one rollback, and gives way to the next", long, async () => {
   const team = await Team.with();
   const folder = await team.upgrade();
-  const asApply = `MILVUSC_APPLY=apply sh -c 'yes ok | sh upgrade.sh rollback'`;
-  await team.succeed(folder, "sh upgrade.sh copy upgrade");
+  const asApply = "milvusc apply --yes --rollback";
+  for (const step of ["copy", "next"]) await team.succeed(folder, `sh ${step}.sh`);
   const upgraded = [fastEtcd, program()].map((text) => text.replace("2.6.26", "2.6.27"));
   await team.fail(await team.move(...upgraded), "sh move.sh");
 
@@ -86,22 +87,60 @@ test("a copy keeps moves out, serves one rollback, and gives way to the next", l
   expect(team.cluster.pvc("data-etcd-0-2-6-26").rows).toBe("etcd rows later");
 });
 
-test("a rolling upgrade is over only when it has finished, and Milvus runs", long, async () => {
-  const team = await Team.with();
-  const folder = await team.upgrade();
-  await team.fail(folder, "sh next.sh");
+test(
+  "a script runs no step out of order, and none without the edit of the cluster file",
+  long,
+  async () => {
+    const team = await Team.with();
+    const folder = await team.upgrade();
+    const objects = new Map(team.cluster.objects);
+    for (const step of ["next", "rollback"]) await team.fail(folder, `sh ${step}.sh`);
+    expect(team.cluster.objects).toEqual(objects);
 
-  // The step `check` now runs one function of the script, under the lock.
-  const callFunction = `sed 's/check) run_check/check) $CALLED/' upgrade.sh >call.sh`;
-  await team.succeed(folder, callFunction);
-  const script = (name) => `CALLED=${name} sh call.sh check`;
+    await team.succeed(folder, "sh copy.sh");
+    await team.fail(folder, "sh upgrade.sh upgrade");
+    await team.succeed(folder, "sh next.sh");
+    for (const step of ["cancel", "copy"]) await team.fail(folder, `sh ${step}.sh`);
 
-  await team.succeed(folder, script("step_roll"));
-  await team.fail(folder, script("check_over"));
-  await team.succeed(folder, `GIVE_UP=1 ${script("check_over")}`);
-  await team.succeed(folder, script("step_finish"));
-  await team.succeed(folder, script("check_over"));
+    team.cluster.delete("persistentvolumeclaim/data-minio-0-2-6-26");
+    team.cluster.settle();
+    const { requests } = await team.fail(folder, "sh rollback.sh");
+    expect(requests.filter((text) => /^delete (?!.*milvusc-lock|.*--dry-run)/.test(text))).toEqual(
+      [],
+    );
+    team.expectRunning();
+  },
+);
 
-  team.cluster.get("statefulset/standalone").spec.replicas = 0;
-  await team.fail(folder, script("check_over"));
+test(
+  "under Argo CD, a script needs SUSPENDED=1, and undoes no hotfix without asking",
+  long,
+  async () => {
+    const team = await Team.with();
+    const { cluster } = team;
+    const annotations = { "argocd.argoproj.io/tracking-id": "prod:apps/StatefulSet:a/standalone" };
+    cluster.patch("statefulset/standalone", { metadata: { annotations } });
+    const folder = await team.upgrade();
+    await team.fail(folder, "sh copy.sh");
+
+    cluster.patch("statefulset/standalone", {
+      spec: { template: { spec: { terminationGracePeriodSeconds: 7 } } },
+    });
+    await team.fail(folder, "SUSPENDED=1 sh copy.sh");
+    expect(cluster.stopped.size).toBe(0);
+
+    for (const step of ["copy", "next"])
+      await team.succeed(folder, `SUSPENDED=1 OVERWRITE=1 sh ${step}.sh`);
+    team.expectRunning();
+  },
+);
+
+test("an upgrade starts a role again that scales by itself", long, async () => {
+  const text = program().replace("standalone <", "distributed < querynode x2..8 { cpu 1 };");
+  const team = await Team.with(text);
+  await team.succeed(
+    await team.clone(text.replace("2.6.26", "2.6.27"), text),
+    "milvusc apply --yes --upgrade copy",
+  );
+  expect(team.cluster.get("deployment/querynode").spec.replicas).toBe(2);
 });
