@@ -74,7 +74,12 @@ async function explainEnd(
       : procedure.name === "rollback"
         ? "rollback"
         : "upgrade";
-    const again = request.launch ? `: ${commandOf(request.launch)}` : " the same command again.";
+    const { launch } = request;
+    // The step that has failed may have been out of order. On Kubernetes, the lock names the one that goes on.
+    const { finish = "" } = lock.procedure;
+    const isStep =
+      launch && cluster.cluster.kind === "namespace" && finish.startsWith(launch.script);
+    const again = launch ? `: ${isStep ? finish : commandOf(launch)}` : " the same command again.";
     const lines = [
       `The ${name} didn't finish. To continue it, run${again}`,
       ...(isInterrupted ? [] : ["If the cause is unclear, run `milvusc doctor`."]),

@@ -39,6 +39,7 @@ const containerName = "copy";
 const defaultMemory = "256Mi";
 /** How often a long task gives a sign of life in the lock, and has its progress read. */
 const progressSeconds = 6;
+const briefSeconds = 5;
 
 export function nameCopyPod({ namespace }: Site): string {
   return `${namespace.instance}-copy`;
@@ -191,6 +192,8 @@ export async function awaitPod(
       notedAt = machine.now();
       await showProgress(site);
     }
+    // Each round makes several requests, so a long copy gets fewer rounds.
+    if (machine.now() >= began + briefSeconds) await site.run.pause(1);
     return false;
   });
   return pod as KubeObject;

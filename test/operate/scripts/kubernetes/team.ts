@@ -47,7 +47,9 @@ function failureOf(output: string): string {
   const lines = messagesOf(output)
     .split("\n")
     .filter((line) => !line.startsWith("ERROR: ld.so"));
-  const start = lines.findIndex((line) => /^error\b/i.test(line));
+  const start = lines.findIndex((line) =>
+    /^(?:error\b|milvusc:|refused:|Milvus (?:is|may be) )/i.test(line),
+  );
   return lines.slice(start < 0 ? -2 : start).join("\n");
 }
 

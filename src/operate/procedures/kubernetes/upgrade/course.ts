@@ -75,7 +75,7 @@ export function finishUpgrade({ lock }: Site): Promise<void> {
   return lock.update({ unfinished: "" });
 }
 
-/** Tells the user of a script how to go on. `apply` has its own advice. */
+/** Tells the user of a script how to go on after a step that has ended well. */
 export function adviseNext({ lock, run, suffix }: Site): void {
   const { unfinished, next } = lock.data;
   if (run.script !== undefined && unfinished === suffix && next) run.print(next);

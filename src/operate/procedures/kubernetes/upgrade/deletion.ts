@@ -48,7 +48,7 @@ export async function createDeletionJob(task: DeletionTask, run: JobRun): Promis
     checkLock: () => site.lock.check(),
     async close(hasFailed) {
       await closeSite(site, hasFailed, async () => undefined);
-      adviseNext(site);
+      if (!hasFailed) adviseNext(site);
     },
   };
 }

@@ -37,7 +37,7 @@ export async function createUpgradeJob(task: UpgradeTask, run: JobRun): Promise<
     checkLock: () => site.lock.check(),
     async close(hasFailed) {
       await closeSite(site, hasFailed, (ending) => deleteTrials(ending, task));
-      adviseNext(site);
+      if (!hasFailed) adviseNext(site);
     },
   };
 }

@@ -41,7 +41,7 @@ export async function createRollingJob(task: RollingTask, run: JobRun): Promise<
     checkLock: () => site.lock.check(),
     async close(hasFailed) {
       await closeSite(site, hasFailed, async () => undefined);
-      adviseNext(site);
+      if (!hasFailed) adviseNext(site);
     },
   };
 }
