@@ -35,11 +35,6 @@ export function hasOwnName({ name, node }: Workload): boolean {
   return get(node, "labels", serviceLabel)?.value === name;
 }
 
-/** Asks Compose for the name of the project, which `.env` can change. */
-function _projectOf(compose: string): string {
-  return `$(${compose} config | sed -n 's/^name: //p' | tr -d '"')`;
-}
-
 /**
  * `project` and `names` are words for the shell. An image that Compose has built has the labels of its project and
  * service too, but no `container-number`.

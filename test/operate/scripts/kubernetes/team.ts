@@ -7,6 +7,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { oncePerText } from "../../../../src/base/text/once.ts";
 import { milvusc } from "../../../support/command-line.ts";
 import { messagesOf } from "../../../support/printed.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
@@ -24,7 +25,9 @@ export const program = (settings = "", stores = "etcd, minio") =>
 export const fastEtcd = program("storage-class etcd fast");
 export const long = { timeout: 900_000 };
 
-const built = async (text) => (await milvusc(["build"], { files: { "cluster.mvs": text } })).files;
+const built = oncePerText(
+  async (text) => (await milvusc(["build"], { files: { "cluster.mvs": text } })).files,
+);
 const pathOf = (name) =>
   spawnSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).stdout.trim();
 /** The awk of macOS, where it is installed. */
