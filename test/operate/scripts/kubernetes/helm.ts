@@ -34,6 +34,8 @@ function role(component, image, claimName) {
     name: component,
     args: ["milvus", "run", component],
   });
+  // The real chart can't set this, so users patch it in, as values.yaml says.
+  if (component !== "standalone") object.spec.template.spec.terminationGracePeriodSeconds = 60;
   return object;
 }
 

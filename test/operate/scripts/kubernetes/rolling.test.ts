@@ -22,7 +22,7 @@ const versionsOf = (team) => [
   ),
 ];
 const replacingQueryNodes =
-  /^(?:set image .*querynode|apply -f - \{.*"Deployment","metadata":\{"name":"querynode")/s;
+  /^(?:set image .*querynode|apply -f - \{.*"Deployment","metadata":\{"namespace":"a","name":"querynode")/s;
 
 describe.each(["k8s", "helm"])("%s", (target) => {
   test("each role is ready before the next one is replaced, and none is scaled", long, async () => {

@@ -11,7 +11,8 @@ test.each(["spares", "snapshots"])("upgrade and rollback with %s", long, async (
   if (method === "snapshots")
     cluster.create({ kind: "VolumeSnapshotClass", metadata: { name: "c" }, driver: "disk" });
   // The saved state stays with the data.
-  const names = () => [...cluster.objects.keys()].filter((key) => !/-(?:record|revisions)-/.test(key)).sort();
+  const names = () =>
+    [...cluster.objects.keys()].filter((key) => !/-(?:record|revisions)-/.test(key)).sort();
   const image = () => cluster.get("pod/standalone-0").spec.containers[0].image;
   const before = names();
   const rehearsal = await team.succeed(await team.upgrade(), "sh upgrade.sh check");
