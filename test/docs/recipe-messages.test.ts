@@ -29,7 +29,7 @@ const attempts = [
   ["move to another disk", "disks", '  target compose {\n+ data all "/mnt/big"'],
   ["add members", "moving-data", replacing(stores, "storage woodpecker, etcd(3), minio")],
   ["add S3 beside MinIO", "moving-data", `+ ${s3}`],
-  ["put S3 in place of MinIO", "moving-stores", replacing(stores, s3)],
+  ["put S3 in place of MinIO", "moving-data", replacing(stores, s3)],
   ["go distributed", "moving-data", mode],
   ["go distributed on Kubernetes", "moving-data", mode, standalone(k8s)],
   ["go distributed with RocksMQ", "moving-data", mode, standalone("storage rocksmq", compose)],

@@ -56,7 +56,7 @@ const expectations = {
     has: { "compose.yaml": ['defaultRetentionTimeInMinutes: "4320"'] },
   },
   "Choose the subnet": { has: { "compose.yaml": ["\n  backend:", "\n  frontend:"] } },
-  "Adopt the Milvus of `standalone_embed.sh`": {
+  "Take over from `standalone_embed.sh`": {
     program: "",
     files: { "user.yaml": "log: {level: warn}" },
     has: {
@@ -148,6 +148,9 @@ const needCluster = [
 
 /** These sections of the pages are no recipes. Neither is the first, below the title, unless it has code. */
 const background = [
+  "Manage the queue's disk",
+  "Prepare for a new Milvus version",
+  "Before you upgrade to Milvus 3.0",
   "What the queue keeps",
   "After a long stop",
   "Before you migrate",

@@ -7,8 +7,6 @@ export const recipePages = [
   "connecting",
   "disks",
   "moving-data",
-  "moving-hosts",
-  "moving-stores",
   "passwords",
   "stopping",
   "upgrades",

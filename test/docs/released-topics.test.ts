@@ -32,8 +32,8 @@ test.each(codes.split(/\s/))("%s is a code", async (code) => {
 const pages = `adopting, application, apply teams, backups restore, changes impact,
 checking-yaml yaml-formats, compatibility, compose compose-networks compose-options linux-server,
 connecting, data-check, disks, drain, editors, environments language, existing-deployments,
-gitops gitops-upgrades, groups, helm, high-availability, kubernetes external-access network-policies shared-clusters,
-language, monitoring, moving-data moving-hosts moving-stores, object-stores, offline, operator, other-tools,
+gitops, gitops-upgrades, groups, helm, high-availability, kubernetes external-access network-policies shared-clusters,
+language, monitoring, moving-data, moving-hosts, moving-stores, object-stores, offline, operator, other-tools,
 own-settings, passwords, podman, power-cuts, scripts, security authentication tls, sizes, standby, stopping, upgrades,
 verification`;
 

@@ -249,7 +249,7 @@ export function recipePrograms(version, bucket = `${anyHost}:9000`) {
   const first = withLine(starterOf("recipes", version, "development", "kafka"), shortSessions);
   const onS3 = afterRecipe(
     first,
-    recipe("moving-stores", "Move from MinIO to S3"),
+    recipe("moving-data", "Move from MinIO to S3"),
     queueWords(first),
     withBucket(bucket),
     ["my-bucket", "vectors"],
@@ -268,7 +268,7 @@ export function seaweedPrograms(version) {
     first,
     moved: afterRecipe(
       first,
-      recipe("moving-stores", "Move from MinIO to SeaweedFS"),
+      recipe("moving-data", "Move from MinIO to SeaweedFS"),
       queueWords(first),
     ),
   };
@@ -286,7 +286,7 @@ export function kubernetesMovePrograms(version) {
   target compose { out "."; project ${name} }
 >
 `;
-  const blocks = recipe("moving-hosts", "Move from Compose to Kubernetes");
+  const blocks = recipe("moving-data", "Move from Compose to Kubernetes");
   const onKubernetes = afterRecipe(onCompose, blocks, ["127.0.0.1:19530", expose], ["shop", name]);
   const replicated = replaced(onKubernetes, ["etcd, minio", "etcd(3), minio(4)"]);
   return { onCompose, onKubernetes, replicated };

@@ -42,7 +42,7 @@ test("go from standalone to distributed, and back", async () => {
 
 test("move from MinIO to S3", async () => {
   const bucket = await cluster.startBucket();
-  const [copy, , variables, start] = recipe("moving-stores", "Move from MinIO to S3").map(
+  const [copy, , variables, start] = recipe("moving-data", "Move from MinIO to S3").map(
     ({ text }) =>
       text
         .replace("https://s3.example.com:443", `http://${bucket}`)

@@ -27,7 +27,6 @@ import environments_md from "../../../docs/configure/environments.md?raw";
 import existing_deployments_md from "../../../docs/existing/existing-deployments.md?raw";
 import external_access_md from "../../../docs/deploy/external-access.md?raw";
 import gitops_md from "../../../docs/deploy/gitops.md?raw";
-import gitops_upgrades_md from "../../../docs/deploy/gitops-upgrades.md?raw";
 import glossary_md from "../../../docs/start/glossary.md?raw";
 import gpus_md from "../../../docs/configure/gpus.md?raw";
 import groups_md from "../../../docs/configure/groups.md?raw";
@@ -48,10 +47,7 @@ import linux_server_md from "../../../docs/deploy/linux-server.md?raw";
 import lost_node_md from "../../../docs/operate/lost-node.md?raw";
 import monitoring_md from "../../../docs/operate/monitoring.md?raw";
 import moving_data_md from "../../../docs/operate/moving-data.md?raw";
-import moving_hosts_md from "../../../docs/operate/moving-hosts.md?raw";
-import moving_stores_md from "../../../docs/operate/moving-stores.md?raw";
 import network_policies_md from "../../../docs/deploy/network-policies.md?raw";
-import new_versions_md from "../../../docs/operate/new-versions.md?raw";
 import object_stores_md from "../../../docs/configure/object-stores.md?raw";
 import offline_md from "../../../docs/deploy/offline.md?raw";
 import operator_md from "../../../docs/deploy/operator.md?raw";
@@ -120,7 +116,6 @@ export const pages: Readonly<Record<string, string>> = {
   "existing-deployments": existing_deployments_md,
   "external-access": external_access_md,
   "gitops": gitops_md,
-  "gitops-upgrades": gitops_upgrades_md,
   "glossary": glossary_md,
   "gpus": gpus_md,
   "groups": groups_md,
@@ -141,10 +136,7 @@ export const pages: Readonly<Record<string, string>> = {
   "lost-node": lost_node_md,
   "monitoring": monitoring_md,
   "moving-data": moving_data_md,
-  "moving-hosts": moving_hosts_md,
-  "moving-stores": moving_stores_md,
   "network-policies": network_policies_md,
-  "new-versions": new_versions_md,
   "object-stores": object_stores_md,
   "offline": offline_md,
   "operator": operator_md,

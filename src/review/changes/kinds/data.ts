@@ -148,7 +148,7 @@ const movedQueue = defineChange({
         switchTarget(comparison) === undefined
           ? "copy the collections into a new cluster"
           : "tell the running Milvus to switch queues before you make this change (for the steps, " +
-            "run `milvusc explain moving-stores`)";
+            "run `milvusc explain moving-data`)";
       const stored = ignoresNewQueue(comparison) && {
         why:
           "This version of Milvus saves its queue type in etcd and ignores the new setting, " +

@@ -152,7 +152,7 @@ function mirrorInstructions({
     commands: [
       "# 1. Stop Milvus, but leave its data stores running.",
       `# 2. Copy everything from ${shownStore(before, after)} to ${shownStore(after, before)}.`,
-      "#    `milvusc explain moving-stores` shows how, with `mc mirror`.",
+      "#    `milvusc explain moving-data` shows how, with `mc mirror`.",
       '# 3. Add `allow data-left-behind "REASON"` to the cluster, with a new reason, and build again.',
       "# 4. If the build prints a command for confirming copied data, run it. Then apply the new files.",
     ],
