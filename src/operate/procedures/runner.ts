@@ -1,11 +1,14 @@
 /** Runs the stages of a job in order, and shows how far it is. */
 
 import type { Printer } from "../apply/flow/request.ts";
-import { type Environment, Interruption } from "../cluster/tools.ts";
+import { type Environment, Failure, Interruption } from "../cluster/tools.ts";
 import type { Job } from "./job.ts";
 
 /** A log gets a line this often while a stage goes on. */
 const repeatSeconds = 15;
+
+/** The same command would fail again, because it doesn't fit the cluster or its unfinished job. */
+export class Unsuited extends Failure {}
 
 export class Runner {
   readonly #environment: Environment;

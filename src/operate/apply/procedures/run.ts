@@ -5,7 +5,7 @@ import type { Host } from "../../../base/host/host.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Job } from "../../procedures/job.ts";
 import { createJob } from "../../procedures/jobs.ts";
-import { Runner } from "../../procedures/runner.ts";
+import { Runner, Unsuited } from "../../procedures/runner.ts";
 import { commandOf } from "../../scripts/launch.ts";
 import { conclude } from "../flow/conclusion.ts";
 import { catchFailure, reportRefusals } from "../flow/session.ts";
@@ -81,8 +81,12 @@ async function explainEnd(
       launch && cluster.cluster.kind === "namespace" && finish.startsWith(launch.script);
     const again = launch ? `: ${isStep ? finish : commandOf(launch)}` : " the same command again.";
     const lines = [
-      `The ${name} didn't finish. To continue it, run${again}`,
-      ...(isInterrupted ? [] : ["If the cause is unclear, run `milvusc doctor`."]),
+      error instanceof Unsuited
+        ? `The ${name} is unfinished. To finish it: ${lock.procedure.finish}`
+        : `The ${name} didn't finish. To continue it, run${again}`,
+      ...(isInterrupted || error instanceof Unsuited
+        ? []
+        : ["If the cause is unclear, run `milvusc doctor`."]),
       ...(job.canGoBack?.() === false ? [] : procedure.wayBack),
     ];
     output.error(`\n${lines.join("\n")}\n`);

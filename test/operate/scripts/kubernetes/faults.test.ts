@@ -3,7 +3,12 @@ import { expect, test } from "vitest";
 import { at, creatingEtcd, deletingEtcd, long, program, Team } from "./team.ts";
 
 const move = "sh move.sh";
-const verified = /^get pvc\/data-etcd-0-spare .*milvusc\/metadata/;
+
+/** An interceptor that calls `action` once, as soon as the spare has a verified copy and the pod that copies is gone. */
+function whenVerified(cluster, spare, action) {
+  const once = at(/^get pod\/a-copy/, action);
+  return (text) => cluster.pvc(spare)?.metadata.annotations["milvusc/state"] && once(text);
+}
 
 async function prepared(after, asOnMac) {
   const team = await Team.with(program(), asOnMac);
@@ -17,7 +22,7 @@ test.each([
   const { team, cluster, folder } = await prepared();
   cluster.podFault = (task) => (task === "copy" ? fault : undefined);
   const { output } = await team.fail(folder, move);
-  expect(output).toMatch(/: sh move.sh\n.*: sh move.sh back\n$/);
+  expect(output).toMatch(/: sh move.sh\n.*: sh move.sh back\n$/s);
   await team.succeed(await team.move(), `${move} back`);
   team.expectRunning();
 });
@@ -37,7 +42,9 @@ test("a short copy into the new PVC: only this move can go on", long, async () =
 
 test("a spare that somebody deletes saves its original", long, async () => {
   const { team, cluster, folder } = await prepared();
-  const deletion = at(verified, () => cluster.delete("persistentvolumeclaim/data-etcd-0-spare"));
+  const deletion = whenVerified(cluster, "data-etcd-0-spare", () =>
+    cluster.delete("persistentvolumeclaim/data-etcd-0-spare"),
+  );
   await team.fail(folder, move, deletion);
 });
 
@@ -105,7 +112,11 @@ test("a move without a lock, as milvusc 0.7 leaves it, is refused", long, async 
 
 test("a move goes on from another checkout while a StatefulSet is gone", long, async () => {
   const { team, folder } = await prepared();
-  await team.fail(folder, move, at(/^create -f - \S+ \{.*StatefulSet/s, "refused"));
+  await team.fail(
+    folder,
+    move,
+    at(/^create -f - --field-manager.*"kind":"StatefulSet"/s, "refused"),
+  );
   await team.fail(await team.move(), `${move} back`);
   await team.succeed(await team.move(), move);
   team.expectRunning();
@@ -129,7 +140,7 @@ test.each([
 
 test("Milvus is started during the copy", long, async () => {
   const { team, cluster, folder } = await prepared();
-  const start = at(verified, () =>
+  const start = whenVerified(cluster, "data-etcd-0-spare", () =>
     cluster.patch("statefulset/standalone", { spec: { replicas: 1 } }),
   );
   const { requests } = await team.fail(folder, move, start);
@@ -138,10 +149,8 @@ test("Milvus is started during the copy", long, async () => {
 
 test("the spare of a store with other replicas is deleted", long, async () => {
   const { team, cluster, folder } = await prepared(program("", "etcd(3), minio"));
-  const deletion = (text) => {
-    const state = cluster.pvc("data-etcd-spare")?.metadata.annotations["milvusc/state"];
-    if (state && text.startsWith("get pod/a-copy"))
-      cluster.delete("persistentvolumeclaim/data-etcd-spare");
-  };
+  const deletion = whenVerified(cluster, "data-etcd-spare", () =>
+    cluster.delete("persistentvolumeclaim/data-etcd-spare"),
+  );
   await team.fail(folder, move, deletion);
 });

@@ -134,6 +134,10 @@ export class Program {
     return {
       name: "laptop",
       run: (program, words, limits) => this.#call(program, words, limits),
+      pipe: async ([[sender, ...senderWords], [receiver, ...receiverWords]]) => {
+        const sent = await this.#call(sender, senderWords, {});
+        return [sent, await this.#call(receiver, receiverWords, { input: sent.output })];
+      },
       now: () => time,
       async wait(seconds: number) {
         time += seconds;

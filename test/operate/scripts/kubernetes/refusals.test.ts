@@ -35,7 +35,7 @@ test(
     await team.succeed(await team.move(fastEtcd, fastEtcd), "sh move.sh");
     const again = await team.succeed(await team.move(), "sh move.sh");
     expect(messagesOf(again.output).split("\n").slice(-3)).toMatchSnapshot();
-    expect(again.requests.filter((text) => text.startsWith("apply"))).toEqual([]);
+    expect(again.requests.filter((text) => /^apply(?!.*--dry-run)/.test(text))).toEqual([]);
 
     const later = await team.move(program("storage-class etcd faster"), fastEtcd);
     await expectRefusal(team, later);
@@ -61,16 +61,25 @@ test.each(["etcd", "minio"])(
 
 test("a quota without room for each new member", long, async () => {
   const team = await Team.with(program(), true);
-  team.cluster.quota = () =>
-    "quota q persistentvolumeclaims 5 4\nquota q limits.memory 8Gi 7Gi\nquota q pods 5 3\n";
-  const output = await expectRefusal(team, await team.move(program("", "etcd(3), minio")));
-  expect(output).toMatch(/\b5 .*persistentvolumeclaims.* 2\b.*\n.*memory.* 2048Mi\b/);
-  expect(output).not.toMatch(/\b5 .*\bpods\b/);
+  const quota = team.cluster.create({
+    kind: "ResourceQuota",
+    metadata: { name: "q" },
+    spec: { hard: { pods: "5", persistentvolumeclaims: "7" } },
+  });
+  const count = () => {
+    const persistentvolumeclaims = `${team.cluster.all("persistentvolumeclaim").length}`;
+    quota.status = { used: { pods: "3", persistentvolumeclaims } };
+  };
+  // The three members would fit, but not together with the spare.
+  const folder = await team.move(program("", "etcd(3), minio"));
+  expect(await expectRefusal(team, folder, count)).toMatch(
+    /"persistentvolumeclaims" to 7, .* 8\b/s,
+  );
 });
 
 test("a policy that would refuse the next pod of Milvus", long, async () => {
   const team = await Team.with();
-  const refusal = at(/^create.*"generateName": "standalone-"/s, "refused");
+  const refusal = at(/^create.*"name":"standalone-dry-run"/s, "refused");
   await expectRefusal(team, await team.move(), refusal);
 });
 
@@ -80,6 +89,8 @@ test("a running backup", long, async () => {
     program(setting, `etcd, minio; ${backup}`),
   );
   const team = await Team.with(before);
+  const data = { accesskey: "YQ==", secretkey: "Yg==" };
+  team.cluster.create({ kind: "Secret", metadata: { name: "d" }, data });
   team.cluster.get("cronjob/backup").status = { active: [{ name: "backup-1" }] };
   expect(await expectRefusal(team, await team.move(after, before))).toContain(
     "delete job backup-1",

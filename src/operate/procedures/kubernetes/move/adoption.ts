@@ -9,6 +9,7 @@ import { Failure } from "../../../cluster/tools.ts";
 import { referToStore } from "../../../scripts/kubernetes/move/stores.ts";
 import type { VolumeTransfer } from "../../../scripts/kubernetes/move/transfers.ts";
 import type { MoveTask, Stage } from "../../job.ts";
+import { Unsuited } from "../../runner.ts";
 import { deleteObject } from "../changes.ts";
 import { installFiles } from "../install.ts";
 import type { Site } from "../site.ts";
@@ -23,7 +24,7 @@ import {
   requireSecrets,
   tryObjects,
 } from "./objects.ts";
-import { beginDowntime, closeMove, createUnsuited, requireWayBack } from "./progress.ts";
+import { beginDowntime, closeMove, requireWayBack } from "./progress.ts";
 import {
   createReceiver,
   deleteStore,
@@ -75,8 +76,7 @@ export class Adoption {
     } else if (lock.data.copied) await lock.update({ final: "yes" });
     // A migration that has finished, or has lost the old files, must not start an empty Milvus.
     else
-      throw createUnsuited(
-        this.#site,
+      throw new Unsuited(
         `can't find the old Compose files to migrate from, and there is no complete copy in ${this.#site.namespace.subject}`,
       );
 

@@ -98,10 +98,9 @@ export async function planTemplate(site: Site, pvc: Pvc): Promise<KubeObject | u
   const template = await findClaimTemplate(site, pvc.name);
   if (template === undefined || isSameDisk(template, disk)) return undefined;
 
-  const { resourceVersion: _, ...metadata } = template.owner.metadata;
-  return withDisks({ ...template.owner, metadata }, (name) =>
-    name === pvc.name ? disk : undefined,
-  );
+  const { status: _, ...owner } = template.owner;
+  const { resourceVersion: __, ...metadata } = owner.metadata;
+  return withDisks({ ...owner, metadata }, (name) => (name === pvc.name ? disk : undefined));
 }
 
 /**

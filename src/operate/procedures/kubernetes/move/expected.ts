@@ -10,15 +10,15 @@ import { type Disk, listTemplates, readDisk } from "../../../apply/kubernetes/di
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../../cluster/tools.ts";
 import { listReplacedClaims, type PlannedCopies } from "../../../scripts/kubernetes/move/copies.ts";
+import { Unsuited } from "../../runner.ts";
 import { findObject, type Site } from "../site.ts";
 import { findSpare, listSpares, nameSpare, readSpareState } from "../spares.ts";
 import { countReplicas, readGeneration } from "../stopping.ts";
 import { toKibibytes } from "../trials.ts";
 import { findOwners, listMilvus } from "../workloads.ts";
-import { createUnsuited } from "./progress.ts";
 
-export function createUnexpected(site: Site, difference: string): Failure {
-  return createUnsuited(site, `the cluster isn't in the state that this migration starts from`, [
+export function createUnexpected(difference: string): Failure {
+  return new Unsuited("the cluster isn't in the state that this migration starts from", [
     difference,
     "If this checkout is older than the cluster, update it and try again.",
     "If an earlier change was built but never applied, revert the later change and migrate.",
@@ -60,8 +60,7 @@ export async function checkVersion(site: Site): Promise<void> {
   if (images.some((image) => `${dropRegistry(image)}@`.startsWith(`${wanted}@`))) return;
 
   const running = listed([...new Set(images)]);
-  throw createUnsuited(
-    site,
+  throw new Unsuited(
     `the generated files have ${wanted}, but Milvus in ${site.namespace.subject} runs ${running}`,
     ["Check that this is the right cluster, or migrate the data with the version that is running."],
   );
@@ -93,13 +92,13 @@ async function expectReplicas(site: Site, name: string, old: number, now: number
   const [owner] = await findOwners(site, `${name}-0`);
   const replicas = owner ? countReplicas(owner.object) : 0;
   if (owner && ![0, old, now].includes(replicas))
-    throw createUnexpected(site, `${owner.reference} has ${replicas} replicas, not ${old}.`);
+    throw createUnexpected(`${owner.reference} has ${replicas} replicas, not ${old}.`);
 }
 
 async function expectDisk(site: Site, name: string, old: Disk, now: Disk): Promise<void> {
   const template = await findClaimTemplate(site, name);
   if (template === undefined && (await findOwners(site, name)).length === 0)
-    throw createUnexpected(site, `Nothing mounts PVC ${name}.`);
+    throw createUnexpected(`Nothing mounts PVC ${name}.`);
 
   const disk = template ?? readDisk(await findObject(site, `pvc/${name}`));
   if (disk === undefined) return;
@@ -112,18 +111,14 @@ async function expectDisk(site: Site, name: string, old: Disk, now: Disk): Promi
 
   const describe = ({ size, storageClass }: Disk): string =>
     `${size} (${storageClass || "the default class"})`;
-  throw createUnexpected(
-    site,
-    `PVC ${name} is ${describe(disk)}, but ${describe(old)} was expected.`,
-  );
+  throw createUnexpected(`PVC ${name} is ${describe(disk)}, but ${describe(old)} was expected.`);
 }
 
 /** An unfinished migration may have begun with another change. `handled` names the spares that this run empties. */
 export async function requireCovered(site: Site, handled: readonly string[]): Promise<void> {
   for (const name of await listSpares(site, true))
     if (!handled.includes(name) && (await readSpareState(site, name)) === "only")
-      throw createUnsuited(
-        site,
+      throw new Unsuited(
         `PVC ${nameSpare(site, name)} has the only copy of the data from ${name}, and this change doesn't migrate it`,
       );
 }

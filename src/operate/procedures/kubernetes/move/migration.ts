@@ -142,7 +142,7 @@ export class Migration {
     if (need.kind === "none") return;
 
     await requireExecRight(site);
-    this.#stores.set(move, await selectStore(site, this.#objects, move.to));
+    this.#stores.set(move, selectStore(site, this.#objects, move.to));
     if (need.kind !== "copy") return;
 
     // The chart's policies for a single MinIO would keep the copying pod out.

@@ -1,13 +1,9 @@
 /** The objects of the new files. A migration tries them first, and creates the new stores before it installs the rest. */
 
-import { chartFile } from "../../../../../targets/helm/header.ts";
-import { layOutRelease } from "../../../../../targets/helm/layout.ts";
-import { findChart } from "../../../apply/helm/chart.ts";
+import { renderObjects } from "../../../apply/helm/for-owner.ts";
 import { objectsOf } from "../../../apply/kubernetes/applied.ts";
 import { findOverlays } from "../../../apply/kubernetes/manifests/find-overlays.ts";
 import { layOver } from "../../../apply/kubernetes/manifests/overlay.ts";
-import { withPasswords } from "../../../apply/passwords.ts";
-import { parseManifest } from "../../../cluster/helm/release.ts";
 import { dryRunApply } from "../../../cluster/kubernetes/dry-run.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { printObjects } from "../../../cluster/kubernetes/reader.ts";
@@ -20,7 +16,8 @@ import type { Site } from "../site.ts";
 export async function readNewObjects(site: Site): Promise<readonly KubeObject[]> {
   const { built, host } = site.run.session;
   const written = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
-  if (site.own.installer === "helm") return [...(await renderChart(site)), ...written];
+  if (site.own.installer === "helm")
+    return [...(await renderObjects(built, site.namespace)), ...written];
   if (site.own.installer !== "manifests") return written;
 
   const { objects, refusal } = await layOver(
@@ -33,48 +30,24 @@ export async function readNewObjects(site: Site): Promise<readonly KubeObject[]>
   return objects;
 }
 
-/** Returns the objects of the chart, or only those of some of its templates. */
-async function renderChart(
-  site: Site,
-  templates: readonly string[] = [],
-): Promise<readonly KubeObject[]> {
-  const { built, installer } = site.run.session;
-  const layout = layOutRelease(built.resolved, "helm");
-  const { file } = await findChart(installer.tools, layout);
-  const { main, refusals } = withPasswords(built);
-  requireFindings(site, { refusals });
-
-  const command = [
-    ...["helm", "template", layout.name, file, "--version", layout.chart.version],
-    ...["--namespace", layout.namespace, "--no-hooks", "-f", "-"],
-    ...(templates.length === 0 ? ["--api-versions", await listApiVersions(site)] : []),
-    ...templates.flatMap((template) => ["--show-only", template]),
-  ];
-  const input = JSON.stringify(main.documents[0]?.value);
-  const cwd = chartFile(layout) && built.folder;
-  return parseManifest(await installer.tools.read(command, { input, cwd }));
-}
-
-async function listApiVersions({ namespace }: Site): Promise<string> {
-  const versions = await namespace.tools.read(["kubectl", "api-versions"]);
-  return [...versions.trim().split("\n"), "networking.k8s.io/v1/Ingress"].join(",");
-}
-
 /** Returns the objects that make up a store, its workload among them. */
-export async function selectStore(
+export function selectStore(
   site: Site,
   objects: readonly KubeObject[],
-  { kind, name }: StoreWorkload,
-): Promise<readonly KubeObject[]> {
+  { name }: StoreWorkload,
+): readonly KubeObject[] {
   if (site.own.installer !== "helm")
     return objects.filter(
       ({ metadata }) => metadata.labels?.["app.kubernetes.io/component"] === name,
     );
 
   // `helm upgrade` would start Milvus next to the empty store, so the migration creates the store itself.
-  const files = kind === "statefulset" ? ["statefulset"] : ["pvc", "deployment"];
-  const templates = files.map((file) => `charts/minio/templates/${file}.yaml`);
-  return (await renderChart(site, templates)).map((object) => markForRelease(site, object));
+  const isPart = ({ kind, metadata }: KubeObject): boolean =>
+    kind === "Service"
+      ? metadata.name === `${name}-svc`
+      : metadata.name === name &&
+        ["StatefulSet", "Deployment", "PersistentVolumeClaim"].includes(kind);
+  return objects.filter(isPart).map((object) => markForRelease(site, object));
 }
 
 /** With this label and these annotations, the next upgrade of the release adopts the object. */

@@ -12,21 +12,12 @@
 
 import { readStamp } from "../../../../compiler/emit/stamp.ts";
 import { Failure } from "../../../cluster/tools.ts";
+import { Unsuited } from "../../runner.ts";
 import { writeRecord } from "../changes.ts";
 import { findObject, type Site } from "../site.ts";
 import { listSpares, readSpareState } from "../spares.ts";
 import { checksum, stoppedKey } from "../stopping.ts";
 import { listWorkloads } from "../workloads.ts";
-
-/** Running the same command again wouldn't help, so the failure says how an unfinished migration can be finished. */
-export function createUnsuited(
-  { lock }: Site,
-  text: string,
-  details: readonly string[] = [],
-): Failure {
-  const finish = lock.data.unfinished ? [`To finish the migration, ${lock.data.finish}`] : [];
-  return new Failure(text, [...details, ...finish]);
-}
 
 function locateNote({ run }: Site, name: string): string {
   const { host, built } = run.session;
@@ -93,7 +84,7 @@ export async function findObstacleToBack(site: Site): Promise<string | undefined
 export async function requireWayBack(site: Site): Promise<void> {
   const obstacle = await findObstacleToBack(site);
   if (obstacle !== undefined)
-    throw createUnsuited(site, `can't go back, because ${obstacle}`, [
+    throw new Unsuited(`can't go back, because ${obstacle}`, [
       "Finish the migration, then revert your change and migrate again.",
     ]);
 }
@@ -140,7 +131,7 @@ export async function checkHistory(site: Site): Promise<void> {
     finished.includes(target) && latest !== target && latest !== identifyPresentFiles(site);
 
   if (isOutdated && site.run.session.host.variable("AGAIN") !== "1")
-    throw createUnsuited(site, "this migration was already done, and a later one followed it", [
+    throw new Unsuited("this migration was already done, and a later one followed it", [
       "Update this checkout. If you do want to undo the later migration, run the command with AGAIN=1 set.",
     ]);
 }

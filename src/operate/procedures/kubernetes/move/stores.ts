@@ -49,7 +49,7 @@ export async function readStoreNeed(site: Site, move: StoreMove): Promise<StoreN
     if (state === "unfinished") await deleteSpare(site, from.claims);
     const store = await findObject(site, referToStore(to));
     if (store === undefined || countReplicas(store) !== move.replicas)
-      throw createUnexpected(site, `${referToStore(from)} doesn't exist.`);
+      throw createUnexpected(`${referToStore(from)} doesn't exist.`);
     return { kind: "none" };
   }
 
