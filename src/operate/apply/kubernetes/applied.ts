@@ -1,6 +1,7 @@
 /** Plans what `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
 import { type Change, listTouched } from "../../../review/changes/kind.ts";
@@ -15,11 +16,12 @@ import {
 } from "../../cluster/kubernetes/objects.ts";
 import type { Owner } from "../../cluster/kubernetes/ownership.ts";
 import { printObjects } from "../../cluster/kubernetes/reader.ts";
-import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
+import { changedFields, type FieldChange, inObject, objectEffect, printField } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { isDeleted } from "../record/records.ts";
 import { commandStep, type Step } from "../steps/step.ts";
+import { planWithoutFixedFields } from "./fixed-fields.ts";
 import { assembleInstalled, recoverOrphaned } from "./installed-side.ts";
 import {
   deletesClaims,
@@ -118,6 +120,11 @@ export async function readApplied(
   const managers = tools.environment.actsForOwner ? [] : managedRefusals(live.objects);
   const owners = [...managers, ...foreignRefusals(wanted, live.objects)];
   const leftTitles = leftovers.own.map(titleOf);
+  const shown = [
+    ...updates,
+    ...orphaned,
+    ...(await planWithoutFixedFields(namespace, updates, dryRun)),
+  ];
 
   return {
     live: live.objects,
@@ -133,7 +140,7 @@ export async function readApplied(
     ],
     fields: [
       ...(updates.length > 0 ? created.flatMap((object) => describeNew(object, passwords)) : []),
-      ...describeUpdates([...updates, ...orphaned], passwords),
+      ...uniqueBy(describeUpdates(shown, passwords), printField),
     ],
     removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last],
     kept: leftovers.kept,

@@ -117,7 +117,7 @@ export class Cluster {
       immutable && data,
     ];
     if (!isDeepStrictEqual(fixed(old), fixed(next)))
-      refuse("Invalid", `${key} is invalid: Forbidden`);
+      refuse("Invalid", `${old.kind} "${old.metadata.name}" is invalid: Forbidden`);
     if (isDryRun) return;
     const generation = old.metadata.generation + Number(!isDeepStrictEqual(old.spec, next.spec));
     next.metadata = { ...next.metadata, generation, resourceVersion: `${++this.#version}` };

@@ -112,13 +112,13 @@ export class Program {
   }
 
   async #call(program, words, { input = "", cwd = ".", onText, onLine }) {
-    if (program !== "kubectl" && program !== "helm")
+    if (!["kubectl", "helm", "docker"].includes(program))
       return { status: "missing", output: "", errors: "" };
     try {
       if (this.#lastWords !== undefined) throw new Refusal("killed");
       if (words.some((word) => word === "apply" || word === "upgrade")) this.#save();
       const folder = cwd.startsWith("/") ? cwd : join(this.#options.cwd, cwd);
-      const all = program === "helm" ? ["helm", ...words] : words;
+      const all = program === "kubectl" ? words : [program, ...words];
       const output = await this.#options.answer(folder, input, all);
       if (output) onText?.(output, "stdout");
       return { status: 0, output: onText || onLine ? "" : output, errors: "" };

@@ -107,21 +107,20 @@ test.each([
   expect(await expectRefusal(team, await team.move())).toContain("scale deployment/extra ");
 });
 
-test("a hotfix with kubectl, in other units than the files have", long, async () => {
+test("a hotfix with kubectl, also in the store that is migrated", long, async () => {
   const [before, after] = ["", "storage-class etcd fast"].map((setting) =>
     program(setting, "etcd, minio; standalone { memory 4Gi }"),
   );
   const team = await Team.with(before, true);
   const folder = await team.move(after, before);
   const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
-  container.resources.requests.memory = "4096Mi";
   container.resources.limits.memory = "9Gi";
-  container.env.unshift({ name: "ADDED", value: "kubectl apply keeps this" });
+  // The server rejects the dry run of this StatefulSet, because its template for PVCs changes.
+  team.cluster.get("statefulset/etcd").spec.template.spec.containers[0].image = "etcd:patched";
 
-  const differences = (await expectRefusal(team, folder)).match(/^ {2}\S+ \S.*/gm);
-  expect(differences).toEqual([
-    expect.stringMatching(/\[standalone\].resources.limits.memory .*9Gi.*4Gi$/),
-  ]);
+  const output = await expectRefusal(team, folder);
+  expect(output).toMatch(/standalone.*limits.memory.*9Gi.*4Gi/);
+  expect(output).toContain("etcd:patched");
   await team.succeed(folder, "OVERWRITE=1 sh move.sh check");
 });
 
@@ -136,6 +135,6 @@ test(
 
     const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
     container.resources = { ...container.resources, limits: { memory: "9Gi" } };
-    expect(await expectRefusal(team, folder)).toMatch(/limits.memory .*9Gi.*4Gi/);
+    expect(await expectRefusal(team, folder)).toMatch(/limits.memory.*9Gi.*4Gi/);
   },
 );

@@ -62,6 +62,8 @@ export class Team {
   root = mkdtempSync(join(tmpdir(), "milvusc-team-"));
   /** What each store must have, after its name. */
   rows = "rows";
+  /** The Compose project from which the cluster moves, if any. */
+  docker;
   #folders = 0;
 
   static #create(asOnMac = false) {
@@ -187,10 +189,7 @@ export class Team {
       if (fate === "killed" || fate === "refused")
         throw new Refusal("Error from server (Forbidden): injected");
       try {
-        const printed =
-          args[0] === "helm"
-            ? helm(this.cluster, args.slice(1), cwd, input)
-            : kubectl(this.cluster, args, cwd, input);
+        const printed = this.#callTool(args, cwd, input);
         this.#checkCopies(text);
         this.neighbours.check(text);
         if (fate === "lost") throw new Refusal("Unable to connect to the server: EOF");
@@ -261,6 +260,12 @@ export class Team {
     server.close();
     if (problems.length > 0) throw new Error(ran.output, { cause: problems[0] });
     return ran;
+  }
+
+  #callTool([program, ...words], cwd, input) {
+    if (program === "docker") return this.docker.answer(words, cwd);
+    if (program === "helm") return helm(this.cluster, words, cwd, input);
+    return kubectl(this.cluster, [program, ...words], cwd, input);
   }
 
   /** The user agrees to everything. The owner of a parent chart upgrades it when asked to. */

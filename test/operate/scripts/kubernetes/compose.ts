@@ -1,0 +1,83 @@
+/** The Compose project from which a cluster moves to Kubernetes. The volume of a service has the text `SERVICE rows`. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "yaml";
+import { Docker } from "../../apply/docker.ts";
+import { Refusal } from "./cluster.ts";
+import { Neighbours } from "./neighbours.ts";
+import { now } from "./program.ts";
+import { program, Team } from "./team.ts";
+
+export const onCompose = program().replace("k8s", "compose");
+
+class Project extends Docker {
+  project = "a";
+
+  constructor() {
+    const read = (_, name) => {
+      const path = join(this.folder, name);
+      return existsSync(path) ? readFileSync(path, "utf8") : undefined;
+    };
+    super({ read, now, changed: [] });
+  }
+
+  get isRunning() {
+    return this.named("a-standalone-1")?.State.Status === "running";
+  }
+
+  answer(words, cwd) {
+    this.folder = cwd.endsWith("deploy") ? cwd : this.folder;
+    try {
+      return this.#answer(words);
+    } catch (error) {
+      throw typeof error === "string" ? new Refusal(error) : error;
+    }
+  }
+
+  #answer(words) {
+    const fence = words.find((word) => word.startsWith("--volumes-from="))?.split("=")[1];
+    if (fence && !this.containers.some(({ Id }) => Id === fence)) throw "No such container";
+    if (words[0] === "run") return this.#runHelper(words);
+    if (words[0] !== "compose") return this.run(words, {});
+
+    if (words.includes("--format=json")) {
+      const { services } = parse(this.world.read("", "compose.yaml"), { merge: true });
+      return JSON.stringify({ name: this.project, services });
+    }
+    if (words[1] === "run") return this.#startProbe(words);
+    if (words[1] === "down" || words.includes("--no-start")) return "";
+    return this.run(words, {});
+  }
+
+  #runHelper(words) {
+    const service = words[words.indexOf("-v") + 1].replace(/^a_|:.*/g, "");
+    const task = words.at(-1).split("\n").at(-1);
+    if (task.startsWith("measure")) return "1024 3";
+    // The files of a running store are no complete copy.
+    const isRunning = this.named(`a-${service}-1`)?.State.Status === "running";
+    return `${service} ${isRunning ? "ro" : "rows"}`;
+  }
+
+  #startProbe(words) {
+    const service = words.at(-1);
+    const Destination = { etcd: "/etcd", minio: "/data" }[service] ?? "/var/lib/milvus";
+    const Mounts = [{ Type: "volume", Name: `a_${service}`, Destination }];
+    this.add(`probe-${this.count}`, { "milvusc.helper": this.project }, { Mounts });
+    return this.containers.at(-1).Id;
+  }
+}
+
+/** Returns a team whose Milvus runs on Compose, and a checkout with move.sh. The namespace has only neighbours. */
+export async function beforeAdoption() {
+  const team = await Team.with(program(), true);
+  const { cluster } = team;
+  for (const key of cluster.objects.keys()) if (key !== "namespace/a") cluster.objects.delete(key);
+  team.neighbours = new Neighbours(cluster);
+  cluster.settle();
+  team.rows = "";
+
+  const folder = await team.move(program(), onCompose);
+  team.docker = new Project();
+  team.docker.answer(["compose", "up"], join(folder, "deploy"));
+  return { team, folder };
+}

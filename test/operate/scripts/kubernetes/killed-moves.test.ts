@@ -1,0 +1,109 @@
+/**
+ * A migration is killed before or after a request that changes something, or loses its lock there to a second run.
+ * After each request a complete copy exists, which `Team` checks, and the same command then finishes with all rows.
+ * An ordinary run draws some of the requests. `EVERY_STEP=1` tries them all.
+ */
+import { describe, expect, test } from "vitest";
+import { drawFrom, isSample } from "../../../generator/runs.ts";
+import { beforeAdoption } from "./compose.ts";
+import { fastEtcd, program, Team } from "./team.ts";
+
+const move = "milvusc apply --yes --move";
+const patience = { timeout: 3_600_000 };
+
+async function onManifests(after) {
+  const team = await Team.with();
+  return { team, folder: await team.clone(after, program()) };
+}
+
+async function onHelm() {
+  const [before, after] = [program(), program("storage-class minio fast")].map((text) =>
+    text.replace("k8s", "helm"),
+  );
+  const team = await Team.withChart(before);
+  return { team, folder: await team.clone(after, before) };
+}
+
+function expectMoved(expectation) {
+  return (team) => {
+    team.rows = "rows";
+    team.expectRunning();
+    expectation(team);
+  };
+}
+
+const expectReplicas = (store, count) =>
+  expectMoved(({ cluster }) =>
+    expect(cluster.get(`statefulset/${store}`).spec.replicas).toBe(count),
+  );
+
+const migrations = {
+  "another class": [
+    () => onManifests(fastEtcd),
+    expectMoved(({ cluster }) =>
+      expect(cluster.pvc("data-etcd-0").spec.storageClassName).toBe("fast"),
+    ),
+  ],
+  "more members of etcd": [
+    () => onManifests(program("", "etcd(3), minio")),
+    expectReplicas("etcd", 3),
+  ],
+  "more replicas of MinIO": [
+    () => onManifests(program("", "woodpecker, etcd, minio(4) { sync on; heal on }")),
+    expectReplicas("minio", 4),
+  ],
+  "another class with Helm": [
+    onHelm,
+    ({ cluster, lock }) => {
+      expect([cluster.objects.has("pod/a-milvus-standalone-0"), lock]).toEqual([true, undefined]);
+      const moved = { rows: "minio rows", spec: { storageClassName: "fast" } };
+      expect(cluster.pvc("a-minio")).toMatchObject(moved);
+    },
+  ],
+  "from Compose": [
+    beforeAdoption,
+    expectMoved(({ docker }) => expect(docker.isRunning).toBe(false)),
+  ],
+};
+
+/** A request that only notes the next object in the lock is no step of its own. */
+function isStep(request) {
+  const changes =
+    /^(?:create|patch|delete|apply|helm upgrade|exec -i|exec \S+ -c (?:finish|etcd)|docker (?:create|stop|rm)) ?/;
+  return changes.test(request) && !/^[^{]*--dry-run|"data":\{"(?:changing|seen)"/.test(request);
+}
+
+describe.each(Object.entries(migrations))("%s", (_, [prepare, expectDone]) => {
+  let steps: number[] | undefined;
+
+  async function atSteps(count, fateOf) {
+    if (steps === undefined) {
+      const { team, folder } = await prepare();
+      const { requests } = await team.succeed(folder, move);
+      expectDone(team);
+      steps = [...requests.filter(isStep).keys()];
+    }
+
+    const share = process.env.EVERY_STEP ? 1 : (isSample ? count : 2 * count) / steps.length;
+    for (const step of await drawFrom(steps, share)) {
+      const { team, folder } = await prepare();
+      let seen = 0;
+      const first = await team.run(folder, move, (request) =>
+        isStep(request) && seen++ === step ? fateOf(team, folder) : undefined,
+      );
+      const { status, output } = await team.run(folder, move);
+      expect(status, `step ${step}\n${first.output}\n${output}`).toBe(0);
+      expectDone(team);
+    }
+  }
+
+  test("is killed before a step", patience, () => atSteps(1, () => "killed"));
+
+  test("is killed after a step", patience, () => atSteps(1, () => "killed afterwards"));
+
+  test("loses its lock to a second run, and then goes on", patience, () =>
+    atSteps(1, async (team, folder) => {
+      await team.run(folder, `TAKE_OVER=${team.lock?.run} ${move}`);
+    }),
+  );
+});
