@@ -107,3 +107,20 @@ describe.each(Object.entries(migrations))("%s", (_, [prepare, expectDone]) => {
     }),
   );
 });
+
+test("each member of etcd is restored under its own name", patience, async () => {
+  const [one, three] = [program(), program("", "etcd(3), minio")];
+  async function readReceiver(before, after) {
+    const team = await Team.with(before);
+    const { requests } = await team.succeed(await team.clone(after, before), move);
+    team.expectRunning();
+    return requests.find((request) => request.includes("milvusc/receiving"));
+  }
+
+  expect(await readReceiver(one, three)).toMatch(
+    /"restore",.*"--name=\$\(POD_NAME\)".*advertise-peer-urls=http:\/\/\$\(POD_NAME\).etcd-headless:2380"/,
+  );
+  expect(await readReceiver(three, one)).toContain(
+    '"--initial-cluster=$(POD_NAME)=http://localhost:2380"',
+  );
+});
