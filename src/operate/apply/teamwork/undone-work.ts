@@ -121,16 +121,16 @@ function checkCommitOnly(session: Session, applied: Revision): Partial<Findings>
 }
 
 function refuseUnlessAllowed(
-  { request }: Session,
+  { request, host }: Session,
   reason: string,
   advice: string,
 ): Partial<Findings> {
   if (request.allowed.includes(code)) return { warnings: [notice("allowed-undo", { reason })] };
+  // A script has no options, so it has a variable for this.
+  if (request.launch && host.variable("AGAIN") === "1") return {};
 
-  const remedy = [
-    advice,
-    `To undo it on purpose, run this command again with \`--allow ${code}\`.`,
-  ];
+  const consent = request.launch ? "AGAIN=1 set" : `\`--allow ${code}\``;
+  const remedy = [advice, `To undo it on purpose, run this command again with ${consent}.`];
   return { refusals: [{ code, reason, remedy }] };
 }
 

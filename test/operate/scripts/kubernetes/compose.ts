@@ -10,6 +10,13 @@ import { program, Team } from "./team.ts";
 
 export const onCompose = program().replace("k8s", "compose");
 
+const networks = ["backend", "frontend"].map((key) => ({
+  Id: key,
+  Name: `a_${key}`,
+  Internal: key === "backend",
+  Labels: { "com.docker.compose.project": "a", "com.docker.compose.network": key },
+}));
+
 class Project extends Docker {
   project = "a";
 
@@ -38,6 +45,8 @@ class Project extends Docker {
     const fence = words.find((word) => word.startsWith("--volumes-from="))?.split("=")[1];
     if (fence && !this.containers.some(({ Id }) => Id === fence)) throw "No such container";
     if (words[0] === "run") return this.#runHelper(words);
+    if (words[0] === "network")
+      return words[1] === "ls" ? networks.map(({ Id }) => Id).join("\n") : JSON.stringify(networks);
     if (words[0] !== "compose") return this.run(words, {});
 
     if (words.includes("--format=json")) {

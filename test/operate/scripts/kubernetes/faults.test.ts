@@ -69,8 +69,8 @@ test(
       // It deletes the verified spare, to copy again.
       await team.run(
         await team.move(),
-        /TAKE_OVER.*/.exec(output)[0],
-        at(/^create.*0-spare/s, "killed"),
+        `${/TAKE_OVER=\w+/.exec(output)[0]} ${move}`,
+        at(/^create -f - --field-manager.*0-spare/s, "killed"),
       );
       expect(cluster.pvc("data-etcd-0-spare")).toBeUndefined();
     });

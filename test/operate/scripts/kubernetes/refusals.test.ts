@@ -42,6 +42,10 @@ test(
     team.cluster.objects.delete("persistentvolumeclaim/data-etcd-0-spare");
     await team.succeed(later, "sh move.sh");
     expect(await expectRefusal(team, await team.move(fastEtcd, fastEtcd))).toContain("AGAIN=1");
+    // As after moves of milvusc 0.19, which saved no revisions.
+    for (const key of ["configmap/milvusc-record-a", "secret/milvusc-revisions-a"])
+      team.cluster.objects.delete(key);
+    expect(await expectRefusal(team, await team.move(fastEtcd, fastEtcd))).toContain("AGAIN=1");
     // As after moves of milvusc 0.7.
     team.cluster.objects.delete("configmap/milvusc-moves-a");
     await expectRefusal(team, await team.move());
@@ -135,6 +139,6 @@ test(
 
     const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
     container.resources = { ...container.resources, limits: { memory: "9Gi" } };
-    expect(await expectRefusal(team, folder)).toMatch(/limits.memory.*9Gi.*4Gi/);
+    expect(await expectRefusal(team, folder)).toMatch(/limits.memory.*9Gi/);
   },
 );

@@ -48,6 +48,7 @@ function writeFiles(folder, files) {
 /** Returns the messages from the first error on. After a signal there is no error, but the state and the advice. */
 function failureOf(output: string): string {
   const lines = messagesOf(output)
+    .replace(/[\d-]{10} \d\d:\d\d UTC/g, "TIME")
     .split("\n")
     .filter((line) => !line.startsWith("ERROR: ld.so"));
   const start = lines.findIndex((line) =>
