@@ -82,16 +82,16 @@ export function lockRefusal(place: string, procedure: Procedure, run: string | u
     holder && `Started by ${holder} at ${since}`,
   ];
   const details = seen.flatMap((line) => line || []);
+  // A job on Kubernetes can store a sentence, because only a checkout with its change can finish it.
+  const finishing = command?.includes(" in a checkout ")
+    ? `finish it: ${command}`
+    : `run ${command ? `\`${command}\`` : "its script again"} to finish it`;
 
   if (isUnfinished)
     return {
       code: "unfinished-procedure",
       reason: `"${place}" is locked because an earlier ${name} hasn't finished`,
-      remedy: [
-        ...details,
-        "If it's still running, wait for it. " +
-          `Otherwise, run ${command ? `\`${command}\`` : "its script again"} to finish it.`,
-      ],
+      remedy: [...details, `If it's still running, wait for it. Otherwise, ${finishing}.`],
     };
   return {
     code: "locked-cluster",

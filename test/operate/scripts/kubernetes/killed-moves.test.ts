@@ -89,7 +89,7 @@ describe.each(Object.entries(migrations))("%s", (_, [prepare, expectDone]) => {
       const { team, folder } = await prepare();
       let seen = 0;
       const first = await team.run(folder, move, (request) =>
-        isStep(request) && seen++ === step ? fateOf(team, folder) : undefined,
+        isStep(request) && seen++ === step ? fateOf(team, folder, step) : undefined,
       );
       const { status, output } = await team.run(folder, move);
       expect(status, `step ${step}\n${first.output}\n${output}`).toBe(0);
@@ -102,8 +102,12 @@ describe.each(Object.entries(migrations))("%s", (_, [prepare, expectDone]) => {
   test("is killed after a step", patience, () => atSteps(1, () => "killed afterwards"));
 
   test("loses its lock to a second run, and then goes on", patience, () =>
-    atSteps(1, async (team, folder) => {
-      await team.run(folder, `TAKE_OVER=${team.lock?.run} ${move}`);
+    atSteps(1, async (team, folder, step) => {
+      // Every other time, the second run is killed halfway, so that the first one meets its unfinished work.
+      let left = step % 2 === 0 ? Infinity : step;
+      await team.run(folder, `TAKE_OVER=${team.lock?.run} ${move}`, (request) =>
+        isStep(request) && left-- === 0 ? "killed" : undefined,
+      );
     }),
   );
 });

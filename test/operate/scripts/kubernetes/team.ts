@@ -50,7 +50,7 @@ function failureOf(output: string): string {
   const lines = messagesOf(output)
     .replace(/[\d-]{10} \d\d:\d\d UTC/g, "TIME")
     .split("\n")
-    .filter((line) => !line.startsWith("ERROR: ld.so"));
+    .filter((line) => !line.includes("ERROR: ld.so"));
   const start = lines.findIndex((line) =>
     /^(?:error\b|milvusc:|refused:|Milvus (?:is|may be) )/i.test(line),
   );

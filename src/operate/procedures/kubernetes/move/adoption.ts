@@ -51,6 +51,8 @@ export class Adoption {
   readonly #transfers: readonly VolumeTransfer[];
   /** Set while the Compose project has the valid data. */
   source: Source | undefined;
+  /** Set once the Compose project has been retired, so that Milvus belongs on Kubernetes. */
+  hasData = false;
   /** Set once it's known that the receivers in the namespace have no valid data. */
   #mayDeleteReceivers = false;
   /** The objects that this run has created for the receivers. */
@@ -80,6 +82,7 @@ export class Adoption {
         `can't find the old Compose files to migrate from, and there is no complete copy in ${this.#site.namespace.subject}`,
       );
 
+    this.hasData = source === undefined;
     return this.#listStages();
   }
 
@@ -202,6 +205,7 @@ export class Adoption {
       await this.source.retire();
       await this.source.close();
       this.source = undefined;
+      this.hasData = true;
     }
     await site.lock.update({ final: "yes" });
 

@@ -39,8 +39,7 @@ export class NamespaceMove implements Job {
     requireSameContext(site);
     if (this.#isFromCompose()) await requireNamespace(site);
 
-    const command = run.script === undefined ? run.command : `run \`${run.script}\``;
-    const finish = `${command} in a checkout with this change: ${this.#describeChange()}`;
+    const finish = `run \`${run.script ?? run.command}\` in a checkout with this change: ${this.#describeChange()}`;
     await lock.take({ name: "move", finish });
     if (!lock.isResumed) await refuseUnlockedMove(site);
     await noteClaims(site);
@@ -68,9 +67,9 @@ export class NamespaceMove implements Job {
       await (course ? course.cleanUp(cleaning) : deleteSpares(cleaning, "unfinished"));
     };
 
-    const source = this.#findSource();
-    await closeSite(site, hasFailed, cleanUp, source === undefined);
-    await source?.close();
+    const isMilvusHere = course instanceof Adoption ? course.hasData : !this.#isFromCompose();
+    await closeSite(site, hasFailed, cleanUp, isMilvusHere);
+    await this.#findSource()?.close();
   }
 
   canGoBack(): boolean {
