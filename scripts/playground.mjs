@@ -34,7 +34,8 @@ const lateModules = {
       "intendedName",
       "reportSection",
     );
-    defer(/\/guesses\/guess\.ts$/, "readGuess", "withoutFutileFixes");
+    defer(/\/guesses\/guess\.ts$/, "readGuess", "withClosers", "withoutFutileFixes");
+    defer(/\/guesses\/exact-fix\.ts$/, "withExactFix");
     defer(/\/guesses\/last-help\.ts$/, "withLastHelp");
     defer(/\/guesses\/whole-help\.ts$/, "withBlockKept", "withWholeHelp");
   },

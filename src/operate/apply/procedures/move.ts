@@ -11,7 +11,7 @@ import { mainFileHash } from "../../../review/changes/procedures/compose-variabl
 import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
 import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
 import { buildCommand } from "../../../review/changes/shell.ts";
-import type { Step } from "../../../review/changes/step.ts";
+import { linesOfStep, type Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
@@ -245,6 +245,6 @@ function refuseUnscripted(move: Step | ProcedureObstacle): Decision {
   return toRefuse({
     code: isStep(move) && move.isEdit ? "data-left-behind" : "unscripted-move",
     reason: isStep(move) ? reason : `${reason}: ${move.reason}`,
-    remedy: isStep(move) ? [move.title, ...move.commands.map((line) => `  ${line}`)] : [backup],
+    remedy: isStep(move) ? [move.title, ...linesOfStep(move).map((line) => `  ${line}`)] : [backup],
   });
 }
