@@ -4,7 +4,7 @@ import { applyChosenTheme } from "./theme.ts";
 
 const area = find("#picture");
 
-/** At this scale, the smallest labels have 11 pixels. On a narrower screen, the picture scrolls sideways. */
+/** At this scale, the smallest labels have 11 pixels. On a phone, the picture scrolls instead of shrinking more. */
 const leastScale = 0.85;
 
 export function showPicture(
@@ -15,7 +15,7 @@ export function showPicture(
   if (svg === undefined) return;
   area.innerHTML = svg;
   const picture = area.querySelector("svg");
-  if (picture) picture.style.minWidth = `${picture.viewBox.baseVal.width * leastScale}px`;
+  picture?.style.setProperty("--least-width", `${picture.viewBox.baseVal.width * leastScale}px`);
   applyChosenTheme();
   if (choose === undefined) return;
   const boxes = [...area.querySelectorAll<SVGElement>("[data-component]")];

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { paint, withoutColour } from "../../../src/base/diagnostics/render/style.ts";
 import { wrapLine, wrapText } from "../../../src/base/diagnostics/render/wrap.ts";
+import { Output } from "../../../src/cli/apply/output.ts";
 import { run } from "../../../src/cli/run.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 
@@ -63,3 +64,11 @@ test.each(["--help", "check --help", "check compose.yaml", "diff old.mvs new.mvs
     expect(lines.filter((one) => one.length > 60 && !/^ *`?milvusc /.test(one))).toEqual([]);
   },
 );
+
+test("a crash's log keeps its tabs", async () => {
+  const host = createMemoryHost();
+  const readLog = async () => ["panic: no etcd", "\tmain.go:12"];
+  const causes = [{ component: "standalone", reason: "exited with code 2", readLog }];
+  await new Output(host, []).progress({ ready: [], waiting: ["standalone"], causes });
+  expect(host.written.errors).toContain("    | \tmain.go:12\n");
+});

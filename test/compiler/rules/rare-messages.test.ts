@@ -97,6 +97,13 @@ cluster node standalone <
   target k8s { identity aws "arn:aws:iam::123456789012:role/milvus" }
 >
 `,
+  "guessed.mvs": `cluster port standalone < milvus 2.6.28; expose 19532 >
+cluster count distributed < milvus 2.6.28; target helm { set queryNode.replicas 3 } >
+`,
+  "no-brokers/values.yaml": `image: { all: { tag: v2.6.28 } }
+pulsarv3: { enabled: false }
+externalKafka: { enabled: true, securityProtocol: PLAINTEXT }
+`,
   "no-queue/values.yaml": `image: { all: { tag: v2.6.28 } }
 pulsarv3: { enabled: false }
 `,
