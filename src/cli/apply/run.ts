@@ -98,7 +98,9 @@ async function runSession(
   } catch (error) {
     // Ctrl-C also reaches the tools, which then fail.
     if (error instanceof Interruption || computer.user.interruption.aborted) {
-      output.error("\nInterrupted. To continue, run the same command again.\n");
+      const isPlanUsed = given.has("plan") && report.revision !== undefined;
+      const advice = isPlanUsed ? "make a new plan and apply it" : "run the same command again";
+      output.error(`\nInterrupted. To continue, ${advice}.\n`);
       report.outcome = "interrupted";
     } else if (error instanceof Failure) {
       output.failure(error);

@@ -11,6 +11,9 @@ test("`stop` keeps the history, `apply` continues it, and `destroy` deletes it",
   expect((await world.stop()).exit).toBe(0);
   expect(statuses()).toEqual(["superseded", "uninstalled"]);
   expect(await world.stop()).toMatchObject({ exit: 0, steps: [] });
+  expect((await world.diagnose()).diagnostics.map(({ code }) => code)).not.toContain(
+    "drifted-release",
+  );
 
   expect((await world.apply()).exit).toBe(0);
   expect(statuses()).toEqual(["superseded", "superseded", "deployed"]);

@@ -34,6 +34,9 @@ export async function observeRelease(
   if (latest === undefined)
     session.gaps.push(skipped(subject("helm-history", { name }), "helm printed no history"));
 
+  // After `milvusc stop`, only the history is left, and its values describe nothing that runs.
+  const isInstalled = latest?.status !== "uninstalled";
+  const revision = [name, deployed?.revision ?? latestRevision] as const;
   return {
     name,
     latest: latest && {
@@ -42,9 +45,8 @@ export async function observeRelease(
       description: latest.description?.slice(0, 1000).replace(/(?<=.{900})\s\S*$/s, " …"),
       at: timeOf(latest.updated),
     },
-    chart: deployed?.chart,
-    differences:
-      view && (await compareValues(session, [name, deployed?.revision ?? latestRevision], view)),
+    chart: isInstalled ? deployed?.chart : undefined,
+    differences: view && isInstalled ? await compareValues(session, revision, view) : undefined,
   };
 }
 
