@@ -169,6 +169,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/lint": {
     modules: [
       ...finding,
+      "src/base/version.ts",
       "src/compiler/catalog/charts",
       "src/compiler/rules",
       "src/review/changes",

@@ -18,6 +18,7 @@ import type { SavedRevision } from "../record/format.ts";
 import type { History } from "../record/history.ts";
 import { describeRevision } from "../record/revision.ts";
 import { findLastWorking } from "../record/revisions.ts";
+import { changesCluster } from "../steps/step.ts";
 import { readArchive } from "./revisions.ts";
 import type { Session } from "./session.ts";
 
@@ -48,7 +49,7 @@ export function describeFinalChange(why: string): string {
 export async function findFallback(session: Session, plan: Plan): Promise<Prospect> {
   const { history, presence, steps, difference } = plan;
   if (history === undefined || presence === "none") return {};
-  if (steps.length === 0 && findInterrupted(session, history) === undefined) return {};
+  if (!changesCluster(steps) && findInterrupted(session, history) === undefined) return {};
 
   const [former, next] = [history.last.milvus, history.wanted.milvus];
   if (former !== undefined && next !== undefined && former !== next)

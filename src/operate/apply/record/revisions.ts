@@ -28,7 +28,7 @@ export function withOutcome(
   );
 }
 
-/** Returns whether `apply --revision` made this revision. It changes no cluster file, so no commit has that decision. */
+/** Returns whether `apply --revision` made this revision. It edits no file, so no commit has that decision. */
 export function isManualReturn({ action, restores }: SavedRevision): boolean {
   return restores !== undefined && action !== "revert";
 }

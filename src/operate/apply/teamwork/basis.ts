@@ -41,8 +41,8 @@ export function describeBasis(
 }
 
 /**
- * Returns what a plan could print of a file. People attach plans to pull requests, and anyone could test guesses against
- * a hash of a password, or of a checksum that depends on one. That includes the checksum in the file's first comment.
+ * Returns what a plan could print of a file. People attach plans to pull requests, and anyone could test guesses
+ * against a hash of a password, or of a checksum that depends on one, such as that in the file's header.
  */
 function selectPublicContent({ path, text }: OutputFile): string {
   if (!/\.ya?ml$/.test(path)) return text.replaceAll(/^#.*\n/gm, "");

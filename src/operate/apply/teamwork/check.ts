@@ -3,7 +3,7 @@
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, withFindings } from "../plan.ts";
-import { refuseStalePlan } from "./reviewed-plan.ts";
+import { refuseStalePlan } from "./stale-plan.ts";
 import { checkUndoneWork } from "./undone-work.ts";
 
 /** Returns the plan with the findings of both checks, and puts it into the report. */

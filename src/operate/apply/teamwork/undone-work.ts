@@ -116,7 +116,8 @@ function checkCommitOnly(session: Session, applied: Revision): Partial<Findings>
     applied.checkout !== own.checkout;
   if (!isBehind && !lacksEdits) return {};
 
-  const reason = `this plan may undo the last apply (${describeRevision(applied)}), which your checkout doesn't contain`;
+  const when = describeRevision(applied);
+  const reason = `this plan may undo the last apply (${when}), which your checkout doesn't contain`;
   return refuseUnlessAllowed(session, reason, adviseOn(session, applied));
 }
 
@@ -136,7 +137,7 @@ function refuseUnlessAllowed(
 
 function adviseOn(session: Session, revision: Revision | SavedRevision): string {
   if ("action" in revision && isManualReturn(revision))
-    return `Someone went back to revision ${revision.restores}. To stay there, make the same change in the cluster file.`;
+    return `Someone went back to revision ${revision.restores}. To stay there, change the cluster file to match.`;
   if (revision.commit === undefined || revision.hasUncommittedChanges)
     return "That change wasn't committed when it was applied. To keep it, add it to your cluster file.";
 
@@ -158,7 +159,7 @@ function toTree({ trees }: RevisionFiles): unknown {
   return Object.fromEntries(entries);
 }
 
-/** A checksum changes with every setting, and so does the text that has them all. The settings have their own paths too. */
+/** A checksum changes with every setting, and so does the text that has them all. Each has its own path too. */
 function isDerived(path: readonly string[]): boolean {
   return /checksum\/|milvusc\/config$|x-user-yaml|\.yaml\.content$/.test(path.join("."));
 }
