@@ -1,6 +1,6 @@
 /** The move from Compose. killed-moves.test.ts kills it at each request. */
 
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { lastLineOf } from "../../../support/printed.ts";
@@ -26,12 +26,14 @@ test("check, a broken stream, back, and a kill after the copy", long, async () =
   cluster.podFault = () => undefined;
   await team.run(folder, "sh move.sh", at(/^apply -k \. /, "killed"));
   team.rows = "rows";
-  await team.succeed(await checkout(), `TAKE_OVER=${team.lock.run} sh move.sh`);
+  const other = await checkout();
+  await team.succeed(other, `TAKE_OVER=${team.lock.run} sh move.sh`);
   team.expectRunning();
-  const exists = (name) => existsSync(join(folder, "deploy", name));
-  expect([docker.containers, exists("compose.yaml"), exists("compose.old.yaml")]).toEqual([
-    [],
-    false,
-    true,
-  ]);
+  expect(docker.containers).toEqual([]);
+  for (const one of [folder, other])
+    expect(existsSync(join(one, "deploy/compose.yaml"))).toBe(false);
+
+  // The manual deletes the old volumes with this file.
+  const old = readFileSync(join(folder, "deploy/compose.old.yaml"), "utf8");
+  expect(existsSync(join(folder, "deploy", /file: (data-check[\w.]+)/.exec(old)[1]))).toBe(true);
 });

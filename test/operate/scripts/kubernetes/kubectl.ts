@@ -35,7 +35,7 @@ function documentsIn(text) {
 export function kustomize(folder) {
   const read = (name) => readFileSync(join(folder, name), "utf8");
   documentsIn(read("kustomization.yaml"));
-  const names = readdirSync(folder).filter((name) => /^\w+-.*\.yaml$/.test(name));
+  const names = readdirSync(folder).filter((name) => /^(?!data-check)\w+-.*\.yaml$/.test(name));
   return names.map(read).join("---\n");
 }
 

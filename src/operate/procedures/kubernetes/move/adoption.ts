@@ -40,7 +40,7 @@ import {
   send,
   stream,
 } from "./receivers.ts";
-import type { Source } from "./source.ts";
+import { retireFiles, type Source } from "./source.ts";
 
 /** How much is sent to measure the line to the cluster. */
 const sampleMebibytes = 16;
@@ -48,6 +48,7 @@ const sampleMebibytes = 16;
 export class Adoption {
   readonly #site: Site;
   readonly #verb: MoveTask["verb"];
+  readonly #comparison: MoveTask["comparison"];
   readonly #transfers: readonly VolumeTransfer[];
   /** Set while the Compose project has the valid data. */
   source: Source | undefined;
@@ -58,9 +59,10 @@ export class Adoption {
   /** The objects that this run has created for the receivers. */
   #created: readonly KubeObject[] = [];
 
-  constructor(site: Site, verb: MoveTask["verb"], transfers: readonly VolumeTransfer[]) {
+  constructor(site: Site, { verb, comparison }: MoveTask, transfers: readonly VolumeTransfer[]) {
     this.#site = site;
     this.#verb = verb;
+    this.#comparison = comparison;
     this.#transfers = transfers;
   }
 
@@ -207,6 +209,7 @@ export class Adoption {
       this.source = undefined;
       this.hasData = true;
     }
+    retireFiles(site.run, this.#comparison);
     await site.lock.update({ final: "yes" });
 
     for (const receiver of await listReceivers(site)) await deleteWorkload(site, receiver);

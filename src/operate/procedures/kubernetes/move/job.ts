@@ -97,11 +97,11 @@ export class NamespaceMove implements Job {
 
   async #openAdoption(): Promise<readonly Stage[]> {
     const site = this.#site;
-    const { verb, comparison } = this.#task;
+    const { comparison } = this.#task;
     const transfers = this.#isFromCompose() ? planTransfers(comparison) : [];
     invariant(!("reason" in transfers), "the platform has offered this migration");
 
-    const adoption = new Adoption(site, verb, transfers);
+    const adoption = new Adoption(site, this.#task, transfers);
     this.#course = adoption;
     const source = site.lock.data.final ? undefined : await findSource(site.run, comparison);
     return await adoption.open(source);

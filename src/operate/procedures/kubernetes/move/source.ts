@@ -25,21 +25,28 @@ export async function findSource(run: JobRun, comparison: Comparison): Promise<S
   const engine = await chooseEngine("docker", currentText(before.place.project) ?? "", environment);
   const files = new ComposeFiles(run, engine, before, folders.old);
   const site = new Site(run, engine, (await files.readModel()).name, [before]);
-  return new Source(site, files, folders, comparison);
+  return new Source(site, files, comparison);
+}
+
+/** Renames this checkout's compose.yaml, if it has one, so that nothing starts a second Milvus on the old data. */
+export function retireFiles({ session }: JobRun, comparison: Comparison): void {
+  const folders = new MoveFolders(session, comparison);
+  if (comparison.before.target !== "compose" || !folders.hasOldFile("")) return;
+
+  folders.keepOldFiles();
+  session.host.removeFile(session.host.paths.join(folders.old, "compose.yaml"));
 }
 
 export class Source {
   readonly #site: Site;
   readonly #files: ComposeFiles;
-  readonly #folders: MoveFolders;
   readonly #comparison: Comparison;
   /** The volume or folder of each service whose data is copied. */
   readonly #locations = new Map<string, string>();
 
-  constructor(site: Site, files: ComposeFiles, folders: MoveFolders, comparison: Comparison) {
+  constructor(site: Site, files: ComposeFiles, comparison: Comparison) {
     this.#site = site;
     this.#files = files;
-    this.#folders = folders;
     this.#comparison = comparison;
   }
 
@@ -117,10 +124,10 @@ export class Source {
     await this.#site.lock.finish();
   }
 
-  /** Removes the containers, but not the volumes. Without compose.yaml, nothing starts Milvus on the old data. */
+  /** Removes the containers, but not the volumes. */
   async retire(): Promise<void> {
     const site = this.#site;
-    const { engine, project, lock, run } = site;
+    const { engine, project, lock } = site;
     await lock.check();
 
     // This keeps `milvusc apply` in an older checkout from starting Milvus on the old data.
@@ -132,8 +139,5 @@ export class Source {
 
     await this.#files.removeProject(site);
     await lock.finish();
-    const { host } = run.session;
-    this.#folders.keepOldFiles();
-    host.removeFile(host.paths.join(this.#folders.old, "compose.yaml"));
   }
 }
