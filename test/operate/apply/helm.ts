@@ -176,7 +176,7 @@ export class Helm {
         this.world.kubernetes.objects.has(`Secret sh.helm.release.v1.shop.v${revision}`),
     );
 
-    // As Helm 3.14, the oldest that milvusc supports.
+    // As Helm did before helm/helm#11569.
     if (verb === "upgrade" && this.history.at(-1)?.status === "uninstalled")
       throw 'Error: UPGRADE FAILED: "shop" has no deployed releases';
 

@@ -81,7 +81,7 @@ export async function renderChart(
   };
 }
 
-/** Returns `helm upgrade --install` for a release of which only the history is left. Helm 3.14 can't upgrade that. */
+/** Returns the command for a release of which only the history is left. An upgrade may fail (helm/helm#11553). */
 export function toReinstallation(upgrade: Command): Command {
   const rest = upgrade.slice(3).filter((word) => word !== "--reset-values");
   return ["helm", "install", "--replace", ...rest];
