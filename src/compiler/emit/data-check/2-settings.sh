@@ -31,17 +31,27 @@ file_settings() {
     }
     lacks_value && /^ +[^ #-]/ { show(key, $0) }'
 }
-settings=$(
+list_settings() { # of the sections that this script reads, with each key in one spelling
   {
     file_settings
 #if names-in-file
     env | sed -n 's/^DATA_CHECK_//p'
 #end
     env | sed 's/^MILVUS_CONF_//; s/^milvus\.//I'
-  } | awk -F= '{ key = tolower($1); gsub(/[._\/]/, "", key); print key substr($0, length($1) + 1) }'
-)
+  } | awk -F= '{ key = tolower($1); gsub(/[._\/]/, "", key) }
+    key ~ /^(common|etcd|localstorage|metastore|minio|m(q|sg)|natsmq|rocksmq|rootcoord|unreadable|woodpecker)[a-z0-9]*$/ {
+      print key "=" substr($0, length($1) + 2)
+    }'
+}
+# Each becomes a variable, because a search through the list would delay the start by several processes a key.
+while IFS= read -r line; do declare "setting_$line"; done < <(list_settings)
 setting() { # KEY DEFAULT
-  { echo "=$2"; echo "$settings" | grep -i "^$(echo "$1" | tr -d .)="; } | tail -n 1 | cut -d= -f2-
+  local -l key
+  local IFS=.
+  # shellcheck disable=SC2086 # The split removes the dots.
+  printf -v key %s setting_ $1
+  local -n value=$key
+  if [[ -v $key ]]; then printf '%s\n' "$value"; else printf '%s\n' "$2"; fi
 }
 as_folder() { sed 's|.$|&/|; s|//*|/|g; s|^\./||'; }
 

@@ -93,6 +93,7 @@ learn_region() {
 }
 #end
 get() { # PATH QUERY: fails if there is no such object or bucket
+  [ -z "$lacks_bucket" ] || return
 #if own-s3
   s3 GET "$@" || waiting_for "the object store"
 #end
@@ -102,7 +103,8 @@ get() { # PATH QUERY: fails if there is no such object or bucket
 #end
   case $answer in
     *'HTTP 200') true ;;
-    *NoSuchKey* | *NoSuchBucket*) false ;;
+    *NoSuchKey*) false ;;
+    *NoSuchBucket*) lacks_bucket=yes; false ;;
     *) without_objects "the object store answered with $(answer_code)" ;;
   esac
 }

@@ -38,17 +38,18 @@ read_queue() {
 #if s3
   [ "$WOODPECKER_STORAGE_TYPE" != local ] || return
 #end
+  if has_log; then is_logged=yes; else etcd_has "$checkpoints" || return; fi
   # Milvus up to 2.6.11 put these keys outside its root path, and later releases leave them there.
   logs=woodpecker/logs/
 #if etcd-server
   (etcd_has "$logs" && echo yes) | grep -qx yes ||
     logs=$root$(setting woodpecker.meta.prefix woodpecker)/logs/
 #end
-  if ! has_log; then
-    if etcd_has "$checkpoints" && knows_log; then queue=behind; fi
+  if [ -z "$is_logged" ]; then
+    if knows_log; then queue=behind; fi
     return
   fi
-  is_logged=yes queue=unread
+  queue=unread
 #if log-ends
   compare_ends
 #end

@@ -64,13 +64,17 @@ read_marks() {
 #if woodpecker
 # Inserts add no key, but move a checkpoint, so its revision is added. etcd limits a request to 128 ranges.
 #end
-state_ranges="{\"request_range\":$(range "$meta" '"count_only":true')}"
+prepare_state_ranges() {
+  [ -z "$state_ranges" ] || return
+  state_ranges="{\"request_range\":$(range "$meta" '"count_only":true')}"
 #if woodpecker
-state_ranges+=$(echo "$channels" | head -n 125 | while read -r channel; do
-  printf ',{"request_range":{"key":%s,"keys_only":true}}' "$(encoded "$checkpoints$channel/consume-checkpoint")"
-done)
+  state_ranges+=$(echo "$channels" | head -n 125 | while read -r channel; do
+    printf ',{"request_range":{"key":%s,"keys_only":true}}' "$(encoded "$checkpoints$channel/consume-checkpoint")"
+  done)
 #end
+}
 state_of_etcd() {
+  prepare_state_ranges
   ask_etcd kv/txn "{\"success\":[$state_ranges]}"
   echo "$answer" | tr '{,' '\n' | awk -F'"' '
     $2 == "count" && !count { count = $4 }

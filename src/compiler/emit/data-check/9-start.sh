@@ -60,6 +60,7 @@ awaits_writes=
 # could find anything new.
 #if objects
 prepare_glance() {
+  prepare_state_ranges
   ranges="$state_ranges,{\"request_range\":$(range "$meta"root-coord/ '"count_only":true')}"
 #if etcd-server
   ranges+=",{\"request_range\":$(range "$mark_keys" '"keys_only":false')}"
@@ -95,9 +96,6 @@ is_settled() { [[ $finding == *"only their marks were compared" && $seen != *'"v
 keep_watching() {
   milvus=$1 is_start=
   seconds=$(echo "$DATA_CHECK_SECONDS" | grep -xE '[1-9][0-9]*' || echo @seconds@)
-#if objects
-  prepare_glance
-#end
   while :; do
 #if compose
     # Until the first collection is on record, look more often.
@@ -105,6 +103,9 @@ keep_watching() {
 #end
 #if k8s
     sleep "$seconds"
+#end
+#if objects
+    [ -n "$ranges" ] || prepare_glance
 #end
     before=$seen seen=$(glance)
 #if settles
