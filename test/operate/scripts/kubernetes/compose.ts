@@ -1,4 +1,4 @@
-/** The Compose project from which a cluster moves to Kubernetes. The volume of a service has the text `SERVICE rows`. */
+/** The Compose project from which a cluster moves to Kubernetes. A service's volume has the text `SERVICE rows`. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";

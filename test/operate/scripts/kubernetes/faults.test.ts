@@ -4,7 +4,7 @@ import { at, creatingEtcd, deletingEtcd, long, program, Team } from "./team.ts";
 
 const move = "sh move.sh";
 
-/** An interceptor that calls `action` once, as soon as the spare has a verified copy and the pod that copies is gone. */
+/** An interceptor that calls `action` once, between the spare's verification and the deletion of the original. */
 function whenVerified(cluster, spare, action) {
   const once = at(/^get pod\/a-copy/, action);
   return (text) => cluster.pvc(spare)?.metadata.annotations["milvusc/state"] && once(text);

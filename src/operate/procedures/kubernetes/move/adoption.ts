@@ -1,6 +1,6 @@
 /**
- * The stages of a migration from Compose to Kubernetes manifests. Until the Compose project is retired, it has the valid
- * data, and each run copies that anew.
+ * The stages of a migration from Compose to Kubernetes manifests. Until the Compose project is retired, it has the
+ * valid data, and each run copies that anew.
  */
 
 import { referTo } from "../../../apply/kubernetes/removal.ts";
@@ -81,7 +81,8 @@ export class Adoption {
     // A migration that has finished, or has lost the old files, must not start an empty Milvus.
     else
       throw new Unsuited(
-        `can't find the old Compose files to migrate from, and there is no complete copy in ${this.#site.namespace.subject}`,
+        "can't find the old Compose files to migrate from, " +
+          `and there is no complete copy in ${this.#site.namespace.subject}`,
       );
 
     this.hasData = source === undefined;

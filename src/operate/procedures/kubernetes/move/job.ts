@@ -1,4 +1,4 @@
-/** Takes the lock for a migration on Kubernetes, and chooses its stages: within the namespace, from Compose, or back. */
+/** Takes the lock for a migration, and chooses its stages: within the namespace, from Compose, or back. */
 
 import { invariant } from "../../../../base/diagnostics/diagnostic.ts";
 import { Failure } from "../../../cluster/tools.ts";

@@ -1,4 +1,4 @@
-/** The objects of the new files. A migration tries them first, and creates the new stores before it installs the rest. */
+/** The objects of the new files. A migration tries them first, and creates the new stores before the rest. */
 
 import { renderObjects } from "../../../apply/helm/for-owner.ts";
 import { objectsOf } from "../../../apply/kubernetes/applied.ts";
