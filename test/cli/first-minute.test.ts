@@ -164,7 +164,9 @@ describe("the next steps", () => {
       expect(await errorsWith("")).toMatch(
         /create secret tls edge-cert .*Run: .*Through the Ingress: milvus\.example\.com\n/s,
       );
-      const issued = await errorsWith('annotate ingress "cert-manager.io/cluster-issuer" "public"');
+      const issued = await errorsWith(
+        'annotate ingress standalone "cert-manager.io/cluster-issuer" "public"',
+      );
       expect(issued).toContain("Run: ");
       expect(issued).not.toContain("edge-cert");
     },

@@ -78,6 +78,10 @@ export async function readRequest(call: Call, program: string): Promise<ImportRe
       ? {
           forward: scriptAdvice(call, "switch.sh"),
           back: `Run: sh ${pathWord(script ?? "switch.sh")} back`,
+          copy: scriptAdvice(call, "copy-data.sh").replace(
+            "again with",
+            call.has("in-place") ? "again without --in-place, and with" : "$&",
+          ),
         }
       : undefined,
     async check() {

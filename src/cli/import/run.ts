@@ -123,8 +123,13 @@ async function finish(
 ): Promise<number> {
   const { host } = call;
   const { program, adoption, built, files = [] } = imported;
+  const scriptName = call.value("script");
+  const scripts =
+    scriptName && imported.script ? [scriptFile(call, scriptName, imported.script)] : [];
   if (program === undefined) {
+    writeAll(host, scripts);
     await printReport(host, request, imported);
+    host.writeError(scripts.map((script) => `\n${writtenLine(script)}`).join(""));
     return exitCodes.errors;
   }
 
@@ -132,8 +137,7 @@ async function finish(
   const ownPath = file.name.replace(/\.mvs$/, ".values.yaml");
   const others: FileWrite[] = ownText ? [{ path: ownPath, before: undefined, after: ownText }] : [];
   if (ownText && host.kindOf(ownPath) !== "nothing") return refuseToReplace(host, ownPath);
-  const scriptName = call.value("script");
-  if (scriptName && imported.script) others.push(scriptFile(call, scriptName, imported.script));
+  others.push(...scripts);
 
   const isNewText = file.isWritten && !file.isEdited && file.existing !== program;
   if (!file.isWritten) host.writeOutput(program, "file");

@@ -5,11 +5,10 @@ import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { readView } from "../../compiler/read/read.ts";
 import type { Given } from "../../compiler/read/view.ts";
-import type { Imported } from "./imported.ts";
 import type { OldFiles, Workaround } from "./importer.ts";
 import { type ImportPlan, type ImportResult, isYamlName, missing } from "./plan.ts";
 import { notWholeDeployment, unreadable } from "./refusals.ts";
-import { renderRefusal } from "./report.ts";
+import { copyScript, renderRefusal } from "./report.ts";
 import { withGroupsApart } from "./statements/groups.ts";
 
 const here: NonNullable<ImportPlan["paths"]> = {
@@ -43,12 +42,13 @@ export async function importFiles(
     report: hideSecrets(result.report, read),
   });
   const refused = (
-    workaround: Pick<Workaround, "obstacles">,
+    workaround: Pick<Workaround, "obstacles" | "copying">,
     diagnostics: readonly Diagnostic[] = [],
-  ): Imported =>
+  ): ImportResult =>
     withoutSecrets({
-      report: renderRefusal(sources, { steps: [], ...workaround }, paths.folder),
+      report: renderRefusal(sources, { steps: [], ...workaround }, paths.folder, plan.scriptAdvice),
       diagnostics,
+      ...(workaround.copying && { script: copyScript(workaround.copying, paths.folder) }),
     });
   // The commands run in the folder of the files, so they need `--root` for a file such as ../conf/user.yaml.
   let [up, needsRoot] = ["", false];

@@ -139,4 +139,6 @@ export interface Workaround {
   /** The same obstacles, with the help of this format. */
   readonly obstacles: readonly Obstacle[];
   readonly steps: readonly Step[];
+  /** The one of these steps that copies data out of containers. It is too long to paste, so it can be a script. */
+  readonly copying?: Step | undefined;
 }

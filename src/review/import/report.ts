@@ -33,6 +33,7 @@ export interface Report {
 export interface ScriptAdvice {
   readonly forward: string;
   readonly back: string;
+  readonly copy: string;
 }
 
 export function renderReport(report: Report, advice?: ScriptAdvice): string {
@@ -81,10 +82,16 @@ export function switchScript(handover: Step, folder: string): Script {
   };
 }
 
+export function copyScript({ title, commands }: Step, folder: string): Script {
+  const summary = [`${title.replace("To copy", "This script copies")}.`];
+  return { parts: [{ name: "copy_data", summary, commands: inFolder(folder, commands) }] };
+}
+
 export function renderRefusal(
   sources: readonly SourceFile[],
-  { obstacles, steps }: Workaround,
+  { obstacles, steps, copying }: Workaround,
   folder: string,
+  advice?: ScriptAdvice,
 ): string {
   const names = sources.map(({ name }) => name).join(", ");
   const start = sources[0] && spanOf(sources[0], 0, 0);
@@ -94,8 +101,11 @@ export function renderRefusal(
   ]);
   return [
     ...section(`Cannot import ${names}`, lines),
-    ...steps.flatMap(({ title, commands }) =>
-      section(title, untilFailure(inFolder(folder, commands))),
+    ...steps.flatMap((step) =>
+      section(
+        step.title,
+        advice && step === copying ? [advice.copy] : untilFailure(inFolder(folder, step.commands)),
+      ),
     ),
   ].join("\n");
 }

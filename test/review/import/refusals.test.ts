@@ -51,6 +51,17 @@ test("the commands that copy data out of containers", async () => {
   expectRendered("copy-out", await refused(file(text)));
 });
 
+test("with --script, those commands are a file and not in the report", async () => {
+  const files = file(standalone({ milvus: { volumes: [] } }));
+  const words = ["import", ...Object.keys(files), "--out", "a.mvs", "--script", "copy.sh"];
+  const ran = await milvusc(words, { files });
+  expect(ran.exit).toBe(1);
+  expect(ran.errors).toContain("sh copy.sh");
+  expect(ran.errors).not.toContain("set -e");
+  expect(Object.keys(ran.files)).toEqual(["copy.sh", ...Object.keys(files)]);
+  expect(ran.files["copy.sh"]).toContain(" cp milvus:/var/lib/milvus ./copied-data");
+});
+
 test.each([
   ['data etcd "./copied-data/etcd"', standalone({ etcd: { command: "etcd" } })],
   ['data etcd "./copied-data/etcd"', standalone({ etcd: { volumes: ["./etcd:/etcd-data"] } })],

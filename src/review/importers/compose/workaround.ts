@@ -39,7 +39,7 @@ export function workaround(
     if (one.kind === "script") return scriptHelp(one.workload ?? "", isExternal(one));
     if (isExternal(one))
       return `With --external, "${one.workload}" stays in your file, and Milvus continues to use it.`;
-    if (copies.has(one.workload ?? "")) return "Copy it to a folder with the commands below.";
+    if (copies.has(one.workload ?? "")) return "Copy it to a folder, as described below.";
     if (one.kind === "unresolved")
       return needsConfig
         ? "Use the command below, which has Compose fill in the values."
@@ -70,6 +70,7 @@ export function workaround(
     steps.push({ title: "To find out the Milvus version", commands });
   }
   let again = [importing(old)];
+  let copying: Step | undefined;
   if (copies.size > 0) {
     const file = mountsFile(old, files);
     const advice = files.overrides.includes(file)
@@ -78,7 +79,8 @@ export function workaround(
     const title =
       `To copy the data out of the containers to ${copyFolder}/ (Milvus will be ` +
       `down during the copy${advice})`;
-    steps.push({ title, commands: copyCommands(view, [...copies.values()], compose, file) });
+    copying = { title, commands: copyCommands(view, [...copies.values()], compose, file) };
+    steps.push(copying);
     again = [importing([...old, file])];
   } else if (needsConfig) {
     const config = configCommand(view, compose);
@@ -90,7 +92,11 @@ export function workaround(
   const shell = needsConfig ? ", with the variables that you start Milvus with" : "";
   if (obstacles.some(helpFor) || files.needsRoot)
     steps.push({ title: `To import again${shell}`, commands: again });
-  return { obstacles: obstacles.map((one) => ({ ...one, help: helpFor(one) ?? one.help })), steps };
+  return {
+    obstacles: obstacles.map((one) => ({ ...one, help: helpFor(one) ?? one.help })),
+    steps,
+    copying,
+  };
 }
 
 /** The services that can stay in the old file, so that the obstacle no longer concerns the program. */
