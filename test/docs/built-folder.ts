@@ -22,7 +22,7 @@ export async function builtFolder(program?: string) {
   await run("milvusc init");
   host.writeFile(
     "cluster.mvs",
-    program ?? read("cluster.mvs").replace(/project work$/m, "project shop"),
+    program ?? read("cluster.mvs").replace(/project work\b/, "project shop"),
   );
   if (program !== "") expect(await run("milvusc build")).toMatchObject({ exit: 0 });
   return { host, read, edit, run };

@@ -62,7 +62,9 @@ export function edited(program: string, diff: string): string {
   const start =
     before.length === 0
       ? lines.lastIndexOf(">")
-      : lines.findIndex((_, at) => before.every((line, n) => lines[at + n]?.trim() === line));
+      : lines.findIndex((_, at) =>
+          before.every((line, n) => lines[at + n]?.replace(/(?<=\S) \/\/ .*/, "").trim() === line),
+        );
   if (start === -1) throw new Error(`the program lacks the lines of this edit:\n${diff}`);
   return lines.toSpliced(start, before.length, ...after).join("\n");
 }

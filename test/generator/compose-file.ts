@@ -1,9 +1,9 @@
 /** An emitted Compose file with its variables replaced in all values, as Compose does it. */
 
 import { parse } from "yaml";
+import { produce } from "../../src/compiler/emit/produce.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
-import { emitted } from "./compiled.ts";
 
 export interface ComposeService {
   readonly image?: string;
@@ -24,7 +24,7 @@ export interface ComposeFile {
 }
 
 export function composeText(one: Resolved): string {
-  return emitted(one, compose).find(({ path }) => path === "compose.yaml")?.text ?? "";
+  return produce(one, compose, { toolVersion: "0.0.0", form: "stream" })[0]?.text ?? "";
 }
 
 export function readCompose(text: string, version: "1.1" | "1.2" = "1.2"): ComposeFile {

@@ -64,7 +64,9 @@ function createParentOf(chart: string): string {
 }
 
 function render(one: Resolved, tool: Helm, change?: Change): Rendered | undefined {
-  const [values = "", beside = ""] = emitted(one, helm).map(({ text }) => text);
+  const [values = "", beside = ""] = emitted(one, helm).flatMap(({ path, text }) =>
+    path.endsWith(".yaml") ? text : [],
+  );
   const { release, namespace, chart: official } = placeOf(values, tool);
   if (official === undefined) return undefined;
 

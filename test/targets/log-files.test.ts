@@ -1,4 +1,5 @@
 /** `log-files`: each process of Milvus writes into a folder of its own, on a volume that outlasts it. */
+
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
@@ -7,6 +8,7 @@ import { helm } from "../../targets/helm/target.ts";
 import { operator } from "../../targets/operator/target.ts";
 import { emitted } from "../generator/compiled.ts";
 import { imported, installed } from "../review/import/support.ts";
+import { withExtended } from "../support/compose-project.ts";
 import { find, manifests, podOf, resolveText } from "./k8s/manifests.ts";
 
 const cluster = (settings: string) =>
@@ -14,9 +16,9 @@ const cluster = (settings: string) =>
 const ownFolder = { name: "LOG_FILE_ROOTPATH", value: "/var/log/milvus/$(POD_NAME)" };
 
 test("replicas on Compose add their host name to the folder, which their user owns", () => {
-  const [{ text }] = emitted(cluster("max-size 1500k; keep 3"), compose);
-  const { services, volumes } = parse(text, { merge: true });
-  const { command, environment } = services.proxy;
+  const files = emitted(cluster("max-size 1500k; keep 3"), compose);
+  const { services, volumes } = parse(files[0].text, { merge: true });
+  const { command, environment } = withExtended(services, files).proxy;
   const script = command[command.indexOf("log-folder") - 1].replaceAll("$$", "$");
   const env = { ...environment, HOSTNAME: "one", PATH: process.env.PATH };
   const { stdout } = spawnSync("bash", ["-c", script, "-", "printenv", ownFolder.name], { env });

@@ -63,7 +63,7 @@ test.each([
   ["pulsar(3)", "pulsar-bookie-0", "bookkeeper/ledgers"],
   ["pulsar(3)", "pulsar-bookie-0", "moved"],
 ])("%s syncs the identity of %s in %s", async (queue, service, folder) => {
-  const { files } = await build(program("compose", queue));
+  const { files } = await build(program("compose", queue, { block: "data-check-script inline" }));
   const { command } = parse(files["deploy/compose.yaml"], { merge: true }).services[service];
   const cookie = `./${folder}/current/VERSION`;
 

@@ -1,5 +1,7 @@
 /** Works out who reaches whom in a merged Compose project as Docker does, and holds milvusc's claims against that. */
+
 import { parse } from "yaml";
+import { withExtended } from "../../support/compose-project.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { type Blocked, blockedProblems, type Claims, loginProblems } from "./claims.ts";
 import { type Address, dialledBy, isStore, needsLogin, roleIn, settingsOf } from "./settings.ts";
@@ -37,8 +39,11 @@ export function projectOf({ files }: Claims): Project {
   );
   const existing = Object.keys(main.networks).filter((key) => main.networks[key]?.external);
   const foreign = existing.length === 0 ? [] : ["minio", "etcd", "kafka", "pulsar", "proxy"];
+  const generated = Object.entries(files).map(([path, text]) => ({ path, text }));
   const containers = [
-    ...Object.entries(main.services).map(([name, service]) => containerOf(name, service, true)),
+    ...Object.entries(withExtended(main.services, generated)).map(([name, service]) =>
+      containerOf(name, service, true),
+    ),
     ...Object.entries(override.services).map(([name, service]) =>
       containerOf(name, service, false),
     ),

@@ -39,7 +39,9 @@ function findAll(): Availability<{ helms: readonly Helm[]; server: ApiServer }> 
 }
 
 function render(one: Resolved, target: Target, tool: Helm) {
-  const texts = emitted(one, target).map(({ text }) => text);
+  const texts = emitted(one, target).flatMap(({ path, text }) =>
+    path.endsWith(".txt") ? [] : text,
+  );
   return (target === helm ? renderRelease : renderDependencies)(texts, tool);
 }
 

@@ -61,7 +61,9 @@ const edits = [
       title: `${before} becomes ${after}`,
       sides: () =>
         [before, after].map((text) =>
-          emitted(compileProgram(text).resolved[0], helm).map((file) => file.text),
+          emitted(compileProgram(text).resolved[0], helm).flatMap(({ path, text }) =>
+            path.endsWith(".txt") ? [] : text,
+          ),
         ),
     })),
   ...handEdits.map((line) => ({

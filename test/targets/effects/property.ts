@@ -43,7 +43,8 @@ export function built({ target: name, cluster, statements }) {
   const diagnostics = target.supports(resolved);
   const statementAt = ({ start }) => lines[text.slice(0, start).split("\n").length - 1];
   return {
-    texts: () => emitted(resolved, target).map((file) => file.text),
+    texts: () =>
+      emitted(resolved, target).flatMap(({ path, text }) => (path.endsWith(".txt") ? [] : text)),
     documents: JSON.parse(
       JSON.stringify(target.emit(resolved).flatMap((file) => file.documents?.map(plain) ?? [])),
     ),
