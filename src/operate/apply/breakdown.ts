@@ -158,7 +158,9 @@ export async function explain(cause: Cause, predicate: string): Promise<Failure>
   if (!isStartFault(cause.fault)) return new Failure(message);
 
   const log = cause.fault?.kind === "crash" ? await readLog(cause) : [];
-  return new Breakdown(message, log.slice(-1).map(shortenLogLine));
+  // Without a panic, the last line usually says why, unless it belongs to a stack trace.
+  const last = log.slice(-1).filter((line) => !line.startsWith("\t"));
+  return new Breakdown(message, last.map(shortenLogLine));
 }
 
 /** A log that can't be read changes nothing about the crash. */

@@ -5,8 +5,15 @@ const firstLines = 3000;
 
 const shownLines = 8;
 
-const panicLine = /^(?:panic|fatal error): |\[(?:FATAL|PANIC)\]|^flag provided but/;
+/** Milvus' C++ core may have left a line unfinished, and Go's message then continues it. Log entries begin with `[`. */
+const goPanic = /^(?![[{\t]).*?(?=(?:panic|fatal error): )/;
+const otherEnd = /\[(?:FATAL|PANIC)\]|^flag provided but/;
 const stackLine = /^\t.*\.(?:go|s):\d+/;
+
+/** Returns whether this is the line in which a program says why it ends. */
+function explainsCrash(line: string): boolean {
+  return goPanic.test(line) || otherEnd.test(line);
+}
 
 /** Returns the lines that explain a crash. It reads further back for as long as the log begins inside a stack trace. */
 export async function readCrashLines(
@@ -15,7 +22,7 @@ export async function readCrashLines(
   for (let count = firstLines, known = 0; ; count *= 10) {
     const lines = (await readTail(count)).filter((line) => line.trim() !== "");
     const isInsideStack = lines.slice(0, shownLines).some((line) => stackLine.test(line));
-    const isComplete = !isInsideStack || lines.some((line) => panicLine.test(line));
+    const isComplete = !isInsideStack || lines.some(explainsCrash);
     if (isComplete || lines.length === known) return pickCrashLines(lines);
     known = lines.length;
   }
@@ -23,11 +30,11 @@ export async function readCrashLines(
 
 /** Returns the last lines of a log, or those up to its last panic. A restarted container has printed more since. */
 export function pickCrashLines(lines: readonly string[]): readonly string[] {
-  const panic = lines.findLastIndex((line) => panicLine.test(line));
+  const panic = lines.findLastIndex(explainsCrash);
   if (panic === -1) return lines.slice(-shownLines);
 
   // The stacks of the crash before this one end with a file of Go.
-  const upToPanic = lines.slice(0, panic + 1);
+  const upToPanic = [...lines.slice(0, panic), (lines[panic] as string).replace(goPanic, "")];
   const earlierStack = upToPanic.findLastIndex((line) => stackLine.test(line));
   return upToPanic.slice(earlierStack + 1).slice(-shownLines);
 }

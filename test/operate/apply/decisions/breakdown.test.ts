@@ -82,3 +82,12 @@ test("a panic is found above a stack trace of any length", async () => {
   const log = ["start", "panic: no etcd", ...Array(100_000).fill("\tmain.go:1")];
   expect(await readCrashLines(async (count) => log.slice(-count))).toEqual(log.slice(0, 2));
 });
+
+test("a panic is found at the end of a line that the C++ core has begun", async () => {
+  const log = [
+    "COULD NOT CREATE A LOGGINGFILE 1.7!panic: no policy",
+    "goroutine 1:",
+    "\tmain.go:1",
+  ];
+  expect(await readCrashLines(async () => log)).toEqual(["panic: no policy"]);
+});
