@@ -72,6 +72,18 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   "--as": ["--env", "--environment"],
 };
 
+const rewritesByDefault = "Remove it. `milvusc fmt` rewrites the files by default.";
+
+/** The help for options of other tools that none of ours replaces. */
+const foreignOptions: Readonly<Record<string, string>> = {
+  "fmt --write": rewritesByDefault,
+  "fmt -w": rewritesByDefault,
+  "apply --force":
+    "To skip the confirmation, use --yes. If `milvusc apply` refuses a change, its error says how to accept it.",
+  "doctor --fix":
+    "Remove it. `milvusc doctor` repairs nothing, but tells you how to fix each problem.",
+};
+
 /** Creates the error for an unknown name. Its help suggests a similar name, or falls back to `list`. */
 export function unknownName(
   what: string,
@@ -92,7 +104,10 @@ function findOption(command: Command, name: string, written: string): Option {
     names.find((known) => synonyms[known]?.includes(written)) ?? suggest(written, names)?.name;
   throw new UsageError(
     `\`milvusc ${command.name}\` has no option ${written}`,
-    near === undefined ? `Use one of: ${names.join(", ")}.` : `Did you mean ${near}?`,
+    foreignOptions[`${command.name} ${written}`] ??
+      (near === undefined
+        ? `Remove it, or use one of these, which \`milvusc ${command.name} --help\` explains: ${names.join(", ")}.`
+        : `Did you mean ${near}?`),
   );
 }
 

@@ -98,7 +98,7 @@ const losses: readonly Loss[] = [
   {
     variant: "disk",
     isMinor: true,
-    help: "To cap how much space it can use, put the data on a separate disk with `target compose { data … }`.",
+    help: 'To cap its space, put the data on a separate disk, as in `target compose { data all "/mnt/milvus" }`.',
     path: ["volumes"],
     isLost: ({ volumes }) => volumes.some(({ persistent }) => persistent),
   },

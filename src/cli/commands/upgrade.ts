@@ -11,6 +11,7 @@ import {
   lineNamed,
   lines,
   readVersion,
+  stableVersion,
 } from "../../compiler/catalog/version.ts";
 import { isWrittenAt, readStamp } from "../../compiler/emit/stamp.ts";
 import { gitOpsOf } from "../../compiler/model/gitops.ts";
@@ -292,7 +293,7 @@ function wantedVersion(text: string | undefined): string {
   if (text === undefined)
     throw new UsageError(
       "missing the version to upgrade to",
-      `Add --to X.Y.Z. The newest release of each minor version is ${newest}.`,
+      `Add --to with a full version, such as \`--to ${stableVersion}\`.`,
     );
   const { kind, releases } = readVersion(text);
   const [release] = releases;

@@ -268,7 +268,7 @@ function evaluate(
   const { request = 0, limit = request } =
     typeof read === "object" && read.kind === "range" ? read : {};
   if (request > limit) {
-    const help = "Put the smaller value first: `REQUEST..LIMIT`.";
+    const help = `Put the request first and the limit second: \`${text.split("..").toReversed().join("..")}\`.`;
     report("invalid-value", "range", { at: value.span, params: { found: text }, help });
     return undefined;
   }

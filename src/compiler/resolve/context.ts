@@ -8,6 +8,7 @@ import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
 import { argumentOf, type Bound, entriesOf, lacks, textArgument, wordOf } from "../bind/bound.ts";
 import { bindCodes } from "../bind/diagnostics.ts";
+import { certificateNote } from "../bind/dictionary/placeholders.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import type { DependencyKind, SelectedDependency } from "../catalog/catalog.ts";
 import type { MilvusLine, Mode } from "../catalog/lines.ts";
@@ -148,6 +149,8 @@ function registriesOf({ body }: BoundCluster, record: Origins): Deployment["regi
     .sort((a, b) => compareText(a.upstream ?? "", b.upstream ?? ""));
 }
 
+const certificateHelp = `Add \`{ certificate secret NAME }\`. ${certificateNote}`;
+
 /**
  * Reports a required setting that is missing from a block. Stays silent if the setting is present but invalid, or if
  * the block has an unknown setting (possibly a typo). Both cases already have an error.
@@ -172,6 +175,7 @@ export function requireSetting(
     ...(missing && {
       help:
         help ??
+        (setting === "certificate" ? certificateHelp : undefined) ??
         (settings.size > 0
           ? `Add \`${setting} ${describeForm(form)}\` (${missing.summary}) to its block.`
           : `Use \`${written} { ${setting} ${describeForm(form)} }\`.`),

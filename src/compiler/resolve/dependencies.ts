@@ -296,9 +296,17 @@ function reportUnknownProducts(context: DeployContext): void {
         value?.quoted ? span : nameSpan,
         near && { ...near, only: near.only && value?.quoted === false },
       ),
-      help: `Use one of: ${candidates.join(", ")}.${near ? "" : " For any other object store, use `external s3`."}`,
+      help: near ? `Use one of: ${candidates.join(", ")}.` : describeByPurpose(candidates),
     });
   }
+}
+
+function describeByPurpose(names: readonly string[]): string {
+  const of = (kind: string) => names.filter((name) => productOf(name)?.kind === kind).join(", ");
+  return (
+    `Remove it to use the defaults, or name a store for metadata (${of("metadata")}), for files ` +
+    `(${of("objects")}) or for the message queue (${of("queue")}). Any S3-compatible service works as \`external s3\`.`
+  );
 }
 
 /**

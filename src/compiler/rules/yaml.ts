@@ -60,6 +60,9 @@ export interface Wording {
   readonly secret: string;
   /** The Milvus version, or the default one. */
   readonly version: string;
+  /** Whether the file has values for the Helm chart. */
+  readonly isChart: boolean;
+  readonly finding: Diagnostic;
 }
 
 /** One deployment in YAML files, and how much of it could be read. */

@@ -22,15 +22,23 @@ export function compareTotals(
       : { before: sumUp(before), after: sumUp(after) };
 
   const amountsIn = (line: string): string =>
-    line.replace(/^\d+ containers?| \(\d+ without a limit\)/g, "");
+    line.replace(/^\d+ containers?| \(\d+ without a limit\)|, not counting \w+/g, "");
   return amountsIn(size.before) === amountsIn(size.after) ? undefined : size;
 }
 
 /** Returns the lines with both totals. */
 export function describeTotals(size: ReportedSize | undefined): readonly string[] {
-  return size
-    ? [`size before: ${size.before}`, `size after:  ${size.after}`].map(spellOutSize)
-    : [];
+  return size ? [`size before: ${size.before}`, `size after:  ${size.after}`].map(spellOut) : [];
+}
+
+/** If no container has a limit, the memory is a sum of requests. */
+function spellOut(line: string): string {
+  return spellOutSize(
+    line.replace(
+      / (\d+)( containers.* of memory) \(\1 without a limit\)/,
+      " $1$2 requested (no limits)",
+    ),
+  );
 }
 
 /** Returns the total in the header of files for Helm or the operator. It has the pods that a view does not list. */

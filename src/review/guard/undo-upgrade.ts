@@ -89,8 +89,7 @@ export function undoDowngrade(
   );
   if ("reason" in inGit)
     return [
-      `${condition}, you need the previous ones back. ${inGit.reason}, so delete the newer ones with this command, ` +
-        "and build with --new-cluster:",
+      `${condition}, delete them with this command, and build again with --new-cluster:`,
       `  rm ${present.map((name) => pathWord(pathOf(name))).join(" ")}`,
     ];
   const names = [...filesInGit(host, inGit, folder)].flatMap(([name, text]) =>

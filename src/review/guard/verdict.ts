@@ -127,6 +127,13 @@ function lastResorts({
   if (statements.length === 0 || inFolder.some(({ hidesApplicationFile }) => hidesApplicationFile))
     return [];
   const refused = inFolder.filter(({ changes }) => changes.some(isUnaccepted));
+  const allows = statements.map((one) => `  ${one}`);
+  // `undoDowngrade` has already said what to do with files that were never applied.
+  const risks = refused.flatMap(({ changes }) => changes.filter(isUnaccepted));
+  const isDowngrade = risks.some(({ code }) => code === "older-milvus");
+  if (isDowngrade && refused.every(({ before }) => before?.stamp))
+    return ["To build the older version in spite of the risk, add this to the cluster:", ...allows];
+
   const deletion = refused.length > 0 ? "delete them and " : "";
   return [
     refused.every(({ before }) => before?.stamp)
@@ -134,6 +141,6 @@ function lastResorts({
       : "milvusc can only migrate data from files that it generated. First switch to the unchanged cluster file " +
         "that `milvusc import` writes, and then make this change.",
     "If the data is already in its new location, or you don't need it, add this to the cluster:",
-    ...statements.map((one) => `  ${one}`),
+    ...allows,
   ];
 }

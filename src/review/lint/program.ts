@@ -247,7 +247,8 @@ function isInvented({ component = "" }: Diagnostic, { view }: LintContext): bool
   );
 }
 
-function wordingFor({ component }: Diagnostic, context: LintContext): Wording {
+function wordingFor(finding: Diagnostic, context: LintContext): Wording {
+  const { component } = finding;
   const { view, spell, roles } = context;
   const workload =
     view.workloads.find(
@@ -255,6 +256,8 @@ function wordingFor({ component }: Diagnostic, context: LintContext): Wording {
     ) ?? roles[0];
   const section = spell("config");
   return {
+    isChart: view.chart !== undefined,
+    finding,
     field: (setting) => `\`${spell(setting, workload) ?? setting}\``,
     key: (name) =>
       section ? `\`${name}\` in \`${section}\`` : `the variable ${environmentName(name)}`,

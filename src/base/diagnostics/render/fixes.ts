@@ -37,7 +37,14 @@ export function shownFix(fix: Fix, diagnostic: Diagnostic, preview: readonly str
     return { title, preview: [] };
   const text = fix.writes;
   const isInPreview = text !== undefined && preview.some((line) => line.includes(text));
-  return { title: isInPreview ? "apply this change" : title, preview };
+  return { title: isInPreview ? describePreview(fix, preview) : title, preview };
+}
+
+/** A new line has the number of the line that it pushes down, so it could be taken for a replacement. */
+function describePreview({ edits }: Fix, preview: readonly string[]): string {
+  const addsLines = edits.every(({ span, text }) => span.start === span.end && text.includes("\n"));
+  if (!addsLines) return "apply this change";
+  return preview.length === 1 ? "add this line" : "add these lines";
 }
 
 function isInHelp(fix: Fix, diagnostic: Diagnostic): boolean {

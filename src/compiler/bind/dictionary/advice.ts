@@ -5,6 +5,7 @@ import { listed } from "../../../base/text/lists.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { clusterAt, locate } from "../../syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
+import { explainPlaceholders } from "./placeholders.ts";
 import type { Question } from "./question.ts";
 import type { StatementPath } from "./term.ts";
 
@@ -46,6 +47,8 @@ export function adviceFor(answer: Answer, question: Question): Translation {
     if (path[0] === "target compose" && hasOnlyKubernetes) notes.add("This only works on Compose.");
   }
   const statement = merged(paths.map((path) => path.slice(shared)));
+  for (const note of explainPlaceholders(statement)) notes.add(note);
+  if (statement === question.written?.name.text) notes.add("It needs nothing after its name.");
   const rest = [`\`${statement}\`.`, ...notes].join(" ");
   if (shared === question.around.length)
     return { help: `Use ${rest}`, advises: [statement], inPlace: statement };

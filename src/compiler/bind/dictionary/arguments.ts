@@ -77,6 +77,10 @@ export function adviseOnArguments(written: ast.Entry): Advice | undefined {
         "Remove `credentials`. Milvus will then use the cloud identity of its pod or host. To give the pods " +
         'an IAM role, add `target k8s { identity aws "ROLE" }`.',
     };
+  if (word === "root" && /^env [\w.-]+$/.test(values))
+    return advise("root env MILVUS_ROOT_PASSWORD", [
+      "A variable's name can only have letters, digits and underscores.",
+    ]);
   if (word === "survive" && /^(?:node|machine)s?\b/.test(values))
     return advise(`survive ${values.replace(/^\w+/, "host")}`);
 

@@ -83,7 +83,8 @@ export function monitorSettings(question: Question): string | undefined {
 }
 
 export function chartMonitor(question: Question): string | undefined {
-  if (!readersOf(question).includes("helm")) return undefined;
+  const mayBeMeant = question.targets.includes("helm") || /monitor$/i.test(question.word);
+  if (!mayBeMeant || !readersOf(question).includes("helm")) return undefined;
   const labels = monitorLabels(question).map(([key, value]) => `${key}: '${value}'`);
   const settings = Object.entries({
     enabled: "true",

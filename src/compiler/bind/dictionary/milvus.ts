@@ -1,5 +1,7 @@
 /** The dictionary's words for what the chart and the operator say about Milvus, its stores and its operation. */
+
 import { authorizationSwitch, chartMonitor, monitorSettings, rootSecret } from "./conversions.ts";
+import { storeLoginNote } from "./placeholders.ts";
 import type { Term } from "./term.ts";
 import { userIdNote } from "./topics/access.ts";
 
@@ -15,8 +17,8 @@ export const milvusTerms: readonly Term[] = [
     write: "monitor { from NAMESPACE; label KEY VALUE }",
     convert: monitorSettings,
     note:
-      "On Compose, this adds Prometheus and Grafana. On Kubernetes, it generates PodMonitors and alerts: in its " +
-      "block, `from` is the namespace that Prometheus runs in, and `label` is the label that it selects them by.",
+      "On Compose, this adds Prometheus and Grafana. On Kubernetes, it connects Milvus to your own Prometheus " +
+      "(see `milvusc explain monitoring`).",
     alternative: chartMonitor,
   },
   { words: "| uid gid user-id non-root", note: userIdNote },
@@ -87,7 +89,6 @@ export const milvusTerms: readonly Term[] = [
     write: "authorization on",
     convert: authorizationSwitch,
     keepsBlock: true,
-    note: "In its block, `root` specifies the Secret or environment variable that contains the root password.",
   },
   {
     words: "| rootPassword defaultRootPassword rootPasswordSecret rootSecret",
@@ -95,11 +96,16 @@ export const milvusTerms: readonly Term[] = [
     convert: rootSecret,
   },
   {
-    words: "| existingSecret secretRef secret user username password auth accessKey secretKey",
+    words: "| existingSecret secretRef secret",
     in: "external storage to",
     note:
-      'Set the user name and password with `credentials secret NAME { keys "USER_KEY" "PASSWORD_KEY" }`, or ' +
-      "on Compose with `credentials { access-key env U; secret-key env P }`.",
+      "Use `credentials secret NAME`, with the name of your Secret. If its entries aren't called `accesskey` and " +
+      '`secretkey`, add their names, as in `{ keys "username" "password" }`.',
+  },
+  {
+    words: "| user username password auth accessKey secretKey",
+    in: "external storage to",
+    note: `Replace the user and password with \`credentials secret NAME\`. ${storeLoginNote}`,
   },
   {
     words: "ExternalSecret existingSecret | SealedSecret secretStoreRef",

@@ -128,6 +128,17 @@ function checkReserved({ program, own, report, placeOf }: Context): void {
       });
 }
 
+/** Returns the end of a sentence that shows the statement for a role's count or size. */
+function exampleFor(key: string): string {
+  const [, section, field] =
+    /^(?:spec\.components\.)?(proxy|\w+Node|\w+Coord)(?:inator)?\.(replicas$|resources\.\w+\.(?:cpu|memory))/.exec(
+      key,
+    ) ?? [];
+  if (section === undefined) return "";
+  const size = field?.endsWith("cpu") ? "{ cpu 2 }" : "{ memory 8Gi }";
+  return `, such as \`${section.toLowerCase()} ${field === "replicas" ? "x3" : size}\``;
+}
+
 function checkLeaf(leaf: Leaf, context: Context): void {
   const { program, own, origins, report, placeOf } = context;
   const { path, from, standing } = leaf;
@@ -148,7 +159,7 @@ function checkLeaf(leaf: Leaf, context: Context): void {
         ours: taken === path ? "it" : ours,
         value: value ?? "a password",
       },
-      help: `Remove the override, and set the value with a statement in the cluster file.${keep}`,
+      help: `Remove the override, and set the value with a statement in the cluster file${exampleFor(ours)}.${keep}`,
     });
   }
   if (isGiven(leaf, program.layout))

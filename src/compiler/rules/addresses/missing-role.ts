@@ -73,7 +73,10 @@ export const missingRole = defineFileRule({
         severity: isWholeCluster ? "warning" : "note",
         help: first.isInstalled
           ? "Enable that role, and give it at least one replica."
-          : `Add a container with the command \`milvus run ${role}\`.`,
+          : roles.length === 1
+            ? "To run all roles in this one container, use the command `milvus run standalone`. Otherwise, add " +
+              "a container for each missing role."
+            : `Add a container with the command \`milvus run ${role}\`.`,
       });
   },
 });

@@ -155,11 +155,16 @@ function remedyFor(
   const field = spell("disk", server)?.replace("QUEUE", storeOf(view, "queue")?.product ?? "");
   if (!server.isInstalled) {
     const isInMilvusFolder = store.placement === "inside" && path.startsWith("/var/lib/milvus/");
-    return `mount a volume at ${isInMilvusFolder ? "/var/lib/milvus" : path} in \`${field}\``;
+    const others = server.mounts.filter((one) => one.path.startsWith("/") && mayHoldData(one));
+    const wrong = others.length === 1 ? ` (its only volume is now at ${others[0]?.path})` : "";
+    return `mount a volume at ${isInMilvusFolder ? "/var/lib/milvus" : path} in \`${field}\`${wrong}`;
   }
 
   const claim = server.mounts.find(({ kind }) => kind === "claim");
-  if (server.product !== "milvus" || claim === undefined) return `turn on \`${field}\``;
+  if (server.product !== "milvus" || claim === undefined)
+    return view.chart && field?.endsWith(".persistence")
+      ? `set \`${field}.enabled: true\``
+      : `turn on \`${field}\``;
 
   if (!isWithin(path, claim.path))
     return view.chart && isWithin(path, "/var/lib/milvus")

@@ -53,7 +53,7 @@ export const tlsPortMismatch = defineRule({
     harm: "start",
     needs: ["settings"],
     isTolerated: true,
-    help: "Use the TLS port with TLS turned on, or the unencrypted port with TLS turned off.",
+    help: "Make the port and the TLS setting agree. For an object store, port 443 needs `useSSL: true`.",
     examples: {
       wrong: {
         minio: [],

@@ -24,8 +24,8 @@ export const unknownChartKey = defineFileRule({
   summary: "the Helm chart doesn't read a key in the values",
   why: "Helm silently ignores keys that the chart doesn't read.",
   help:
-    "Run `helm show values milvus/milvus` to list the valid keys. Milvus settings (from milvus.yaml) belong in " +
-    '`extraConfigFiles."user.yaml"`.',
+    "Remove it, or find the right key with `helm show values milvus/milvus`. If it's a setting from milvus.yaml, " +
+    'move it into `extraConfigFiles."user.yaml"`.',
   source: "zilliztech/milvus-helm charts/milvus/templates",
   messages: {
     unread: message`the Helm chart doesn't read "${"key"}"`,
@@ -72,10 +72,18 @@ function describeRunning({ milvus }: View, chartVersion: string): string {
   return `its default, which is Milvus ${release} in chart ${chart.keysOf}`;
 }
 
-/** Returns the help for a top-level key that other charts or Milvus's own configuration have. */
+/** Returns the help for a key that other charts or Milvus's own configuration have. */
 function adviseSection({ chart }: View, key: string): string | undefined {
   if (chart === undefined) return undefined;
-  if (key === "replicaCount") return "Each role has its own count, such as `queryNode.replicas`.";
+  if (/^replica(?:s|Count)$/.test(key))
+    return "Remove it, and give each role its own count, as in `queryNode.replicas: 3`.";
+  if (key === "resources")
+    return "Move it into the section of a role, as in `queryNode.resources`.";
+  if (/^(?:persistence|storageClass)$/.test(key))
+    return "Set this for each data store, in `minio.persistence` and `etcd.persistence`.";
+  if (key === "standalone.enabled")
+    return "Remove it. To run a standalone instance, set `cluster.enabled: false`.";
+  if (key === "ingress.host") return "Move it into an entry of `ingress.rules`.";
   return ["common", "quotaAndLimits", "dataCoord", "queryCoord", "rootCoord"].includes(key)
     ? 'This is a section of milvus.yaml. Move it into the text of `extraConfigFiles."user.yaml"`.'
     : undefined;

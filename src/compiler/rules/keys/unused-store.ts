@@ -77,8 +77,10 @@ export const unusedStore = defineFileRule({
       const used = store.placement === "external" ? `an external ${store.product}` : store.product;
       // Values that turn `pulsar` on or off may be for a chart that has no `pulsarv3` yet.
       const old = node === undefined && name !== product ? get(view.root, product) : undefined;
+      // If the values never mention this store, point at the section that chose the other one.
+      const choice = node === undefined ? get(view.root, store.product) : undefined;
       report(old ? "newer" : "unused", {
-        at: old?.keyAt ?? at,
+        at: old?.keyAt ?? choice?.keyAt ?? at,
         component: product,
         params: { name, used, since: offSince[product] ?? "" },
         help: `Set \`${name}.enabled: false\`, as long as it has never stored data for this cluster.`,

@@ -5,6 +5,7 @@ import { formatAmount, milvusComponents, sizePath } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const mebibyte = 2 ** 20;
+const almostNothing = "less than 1Mi";
 /**
  * The minimum memory per process, including headroom. An idle role of Milvus 2.3.5 used 40 to 80 MB, and a standalone
  * contains at least five roles.
@@ -40,7 +41,7 @@ export const insufficientMemory = defineRule({
         at: sizePath(component, "memory"),
         params: {
           role: nameOf(component.name),
-          limit: limit < 2 ** 20 ? "less than 1Mi" : formatAmount(limit),
+          limit: limit < 2 ** 20 ? almostNothing : formatAmount(limit),
           least: formatAmount(least),
         },
         fixes: [write(`memory ${formatAmount(smallestRoleSizes(role as RoleName).memoryBytes)}`)],
@@ -51,7 +52,11 @@ export const insufficientMemory = defineRule({
     via: "program",
     harm: "start",
     isTolerated: true,
-    help: ({ field }) => `Raise ${field("memory")}.`,
+    help: ({ field, finding: { params } }) =>
+      params?.limit === almostNothing
+        ? `Correct the unit of ${field("memory")}. Kubernetes reads \`m\` as thousandths of a byte, so write ` +
+          "`512Mi` or `8Gi`. On Compose, write `8g`."
+        : `Raise ${field("memory")}.`,
     examples: {
       wrong: { standalone: "mem_limit: 128m" },
       right: { standalone: "mem_limit: 8g" },

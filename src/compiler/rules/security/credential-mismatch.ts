@@ -27,7 +27,7 @@ export const credentialMismatch = defineRule({
   messages: {
     differ: message`${"component"} logs in to ${"store"} with a different ${"what"} than ${"store"} expects`,
     both: message`${"component"} logs in to ${"store"} with a different user and password than ${"store"} expects`,
-    inFile: message`"${"role"}" logs in to "${"server"}" with a different ${"what"} than "${"server"}" expects`,
+    inFile: message`the login of "${"role"}" doesn't match the ${"what"} that "${"server"}" expects`,
     cloud: message`Milvus will try to log in to ${"host"} with the default user "minioadmin"`,
     oneSided: message`"${"server"}" gets its ${"what"} from outside this file, but "${"role"}" always logs in with the
       default`,
@@ -124,6 +124,15 @@ export const credentialMismatch = defineRule({
       const isError =
         certain.length > 0 && (side === "password" || currentText(ours) === standard.text);
       const variables = listed(shown.map(({ own }) => own));
+      const sources = shown.flatMap(({ side }) => {
+        const name = `MINIO_ROOT_${side.toUpperCase()}`;
+        return server.variables.has(name) ? name : [];
+      });
+      const wanted =
+        sources.length === shown.length
+          ? `the same value${sources.length > 1 ? "s" : ""} as ${listed(sources)}`
+          : `the ${listed(shown.map((one) => one.side))} of "${server.name}"`;
+      const instead = ours.at === undefined ? " (it's unset, so Milvus uses its default)" : "";
       context.report(certain.length > 0 ? "inFile" : "oneSided", {
         at: theirs.at ?? ours.at ?? server.at,
         component: server.component,
@@ -136,8 +145,7 @@ export const credentialMismatch = defineRule({
         help: [ours, theirs].some((one) => currentText(one).endsWith("\n"))
           ? "The value in the Secret ends with a line break. Encode it again " +
             "with `echo -n`, which leaves the line break out."
-          : `In \`${context.spell("variables", role)}\` of "${role.name}", set ${variables} to the ` +
-            `${listed(shown.map((one) => one.side))} of "${server.name}".`,
+          : `In \`${context.spell("variables", role)}\` of "${role.name}", set ${variables} to ${wanted}${instead}.`,
       });
     },
   },

@@ -7,7 +7,10 @@ import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
-const whySmall = "Writes need more than half of the replicas, and reads need at least half.";
+const whySmall = {
+  two: "Writes need more than half of the replicas, and reads need at least half.",
+  three: "Each object is split across the 3 disks, and it takes 2 of them to rebuild it.",
+};
 
 export const invalidErasureSet = defineRule({
   code: "invalid-erasure-set",
@@ -60,7 +63,7 @@ export const invalidErasureSet = defineRule({
       component: name,
       params: { count, product: name },
       help: `Use ${better.join(" or ")} replicas${isFew ? ", or only 1 if you don't need it to survive a failure" : ""}.`,
-      ...(!isUneven && { severity: "warning", why: whySmall }),
+      ...(!isUneven && { severity: "warning", why: whySmall[small] }),
       // The suggested member counts are even, so they divide into erasure sets of equal size.
       fixes: better.map((number) => write(`${name}(${number})`)),
     });

@@ -71,13 +71,28 @@ export const unsupportedRole = defineRule({
     harm: "start",
     needs: ["version"],
     isTolerated: true,
-    help: "Remove this role's section or service. If another role does its work, move its settings there.",
+    help: ({ isChart, finding: { params } }) => {
+      const spell = (roles: unknown) => (isChart ? chartSections(String(roles)) : roles);
+      const removal = `Remove ${spell(params?.role)} from this file`;
+      if (params?.successor === undefined)
+        return "Remove this role, or use a newer Milvus version.";
+      const isDefault = isChart && /^(?:mixcoord|datanode)$/.test(String(params.successor));
+      return (
+        `${removal}, and move any settings that you need to ${spell(params.successor)}` +
+        `${isDefault ? ", which the chart runs by default" : ""}.`
+      );
+    },
     examples: {
       wrong: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: true }"),
       right: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: false }"),
     },
   },
 });
+
+/** Spells each role in the text as its section of the Helm values. */
+function chartSections(roles: string): string {
+  return roles.replace(/(\w+)coord/g, "`$1Coordinator`").replace(/(\w+)node/g, "`$1Node`");
+}
 
 /** Replaces the roles by their successor, or removes them. */
 function fixesFor(

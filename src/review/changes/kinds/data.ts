@@ -149,12 +149,16 @@ const movedQueue = defineChange({
           ? "copy the collections into a new cluster"
           : "tell the running Milvus to switch queues before you make this change (for the steps, " +
             "run `milvusc explain moving-data`)";
-      const stored = ignoresNewQueue(comparison) && {
-        why:
-          "This version of Milvus saves its queue type in etcd and ignores the new setting, " +
-          `so it will still try to use ${before.product}. Reverting the change brings everything back.`,
-        help: `Keep the old message queue, or ${otherwise}.`,
-      };
+      const values = valuesThatKeepQueue(comparison, before, after);
+      const help = `${values ?? "Keep the old message queue"}, or ${otherwise}.`;
+      const stored = ignoresNewQueue(comparison)
+        ? {
+            why:
+              "This version of Milvus saves its queue type in etcd and ignores the new setting, " +
+              `so it will still try to use ${before.product}. Reverting the change brings everything back.`,
+            help,
+          }
+        : values !== undefined && { help };
       if (before.placement === "external" || statementOf(before) === statementOf(after))
         return { ...stored };
       const keep = `Keep the old queue by setting \`${statementOf(before)}\` in the cluster file`;
@@ -166,6 +170,21 @@ const movedQueue = defineChange({
       return { ...stored, helpForProgram };
     }),
 });
+
+/** Returns the advice with the Helm values that keep a distributed cluster on its old queue, if they are known. */
+function valuesThatKeepQueue(
+  { before: old, after: now }: Comparison,
+  before: StoreChange["before"],
+  after: StoreChange["after"],
+): string | undefined {
+  const [kept, dropped] = [before, after].map(({ product, placement, workloads }) =>
+    product === "woodpecker" ? product : placement === "deployed" ? workloads[0] : undefined,
+  );
+  if (!now.chart || now.mode !== "distributed" || !kept || !dropped || kept === dropped)
+    return undefined;
+  const cause = old.mode === now.mode ? "" : "A distributed cluster has another default queue. ";
+  return `${cause}Keep the old queue with \`${kept}.enabled: true\` and \`${dropped}.enabled: false\``;
+}
 
 const reboundVolume = {
   why:
@@ -218,9 +237,12 @@ const movedVolume = defineChange({
         };
       }),
     );
+    // Woodpecker's log moves with the object store, whose own change already reports that.
+    const movesObjects = comparison.changedStores.some(({ kind }) => kind === "objects");
+    const staying = kept.filter((store) => !movesObjects || store.after.product !== "woodpecker");
     // Several stores embedded in Milvus share its volume, which is reported only once.
     return uniqueBy(
-      [...found, ...kept.flatMap(addedDataFolders), ...reboundClaims(comparison)],
+      [...found, ...staying.flatMap(addedDataFolders), ...reboundClaims(comparison)],
       (change) => labelOf(change) + change.message,
     );
   },

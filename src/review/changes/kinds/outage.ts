@@ -170,12 +170,15 @@ export function findRemovedComponents(
     .filter((one) => one.after.length === 0 && one.isOptional === isOptional)
     .filter(({ before }) => !before.some(({ name }) => mayStay.includes(name)));
   const recipe = old.mode === after.mode ? [] : ["See `milvusc explain moving-data`."];
+  const stores = old.stores.flatMap((one) => (one.placement === "deployed" ? one.workloads : []));
+  const isStore = (workloads: ComponentChange["before"]) =>
+    workloads.some(({ name }) => stores.includes(name));
   return gone.map(({ name, before }) => ({
     ...about(namesOf(before), "will be removed from the deployment"),
+    ...(isStore(before) && { why: "Milvus will no longer be able to read the data in it." }),
     ...explainLostGroup(name, old, after),
     help: [
-      platform.removalAdvice?.(after, before) ??
-        "You don't need to do anything, because the update removes it.",
+      platform.removalAdvice?.(after, before) ?? "If you go ahead, the update removes it for you.",
       ...recipe,
     ].join(" "),
     causes: isOptional ? [] : [["components", name], ["mode"]],

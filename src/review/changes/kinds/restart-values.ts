@@ -1,5 +1,6 @@
 /** Lists what differs in the containers that a change replaces. */
 
+import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
 import { checkPrefix } from "../../../compiler/model/data-check.ts";
 import type { ComponentChange } from "../components.ts";
 
@@ -15,6 +16,7 @@ const clearerLabels = new Map([
   ["memory", "memory allocation"],
   ["cpu", "CPU allocation"],
   ["cpus", "CPU allocation"],
+  ...Object.values(healVariables).map((name) => [name, "healing settings"] as const),
 ]);
 
 /** The variables of the data check are internal, so their names would mean nothing to the user. */

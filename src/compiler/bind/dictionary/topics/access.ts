@@ -3,7 +3,7 @@
 import { componentNames, exposableEndpoints } from "../../../catalog/products.ts";
 import type { Answer } from "../advice.ts";
 import { readLogin, writeCredentials } from "../logins.ts";
-import { certificateNote } from "../values/access.ts";
+import { certificateNote } from "../placeholders.ts";
 import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
 
 export const accessTopics: readonly Topic[] = [
@@ -190,7 +190,8 @@ function answerLogin({ word, values, component, block }: Clause): Answer {
 
     const { password } = readLogin(words);
     const note = `Put the Milvus root password in that ${password ? "environment variable" : "Secret"}.`;
-    return { paths: [["authorization on", `root ${password ?? secret}`]], notes: [note] };
+    const root = `root ${password ?? secret}`;
+    return { paths: [["authorization on", root]], notes: root.endsWith(" NAME") ? [] : [note] };
   }
 
   const store = isStore(component) ? block : ["storage minio"];
@@ -199,10 +200,7 @@ function answerLogin({ word, values, component, block }: Clause): Answer {
     return { paths: settings.map((setting) => [...store, "credentials", setting]), notes: [] };
   return {
     paths: [[...store, `credentials ${secret}`]],
-    notes: [
-      "On Compose, you can read them from two environment variables instead, with `credentials { access-key " +
-        "env U; secret-key env P }`.",
-    ],
+    notes: [],
   };
 }
 

@@ -61,7 +61,11 @@ function answerImage({ values, component, block }: Clause): Answer | undefined {
   const paths = [[`milvus ${version ?? "VERSION"}`], ...(isOfficial ? [] : [setImage(image)])];
   return {
     paths,
-    notes: isOfficial ? ["The Milvus version determines the image for all roles."] : [],
+    notes: isOfficial
+      ? [
+          "The version determines the image, so if you already have that line, just remove this one.",
+        ]
+      : [],
   };
 }
 

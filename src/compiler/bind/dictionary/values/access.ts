@@ -1,5 +1,7 @@
 /** The values for clients, networks, certificates and logins. */
+
 import { publicByDefault } from "../access.ts";
+import { certificateNote } from "../placeholders.ts";
 import type { ValueRow } from "./row.ts";
 
 const admits = "allow allowFrom permit access clients restrict firewall only";
@@ -8,10 +10,6 @@ const otherClients =
   "`clients` blocks all other clients. On Compose, see `milvusc explain compose-networks`.";
 const joins =
   "`join` connects to an existing Docker network, whereas `network` would create a new one.";
-
-export const certificateNote =
-  "The Secret must contain `tls.crt` and `tls.key`. On Compose, put these two files in `secrets/NAME/`. " +
-  "milvusc doesn't create certificates.";
 
 const ingress = {
   write: 'target TARGET > ingress "$1"',
@@ -213,14 +211,15 @@ export const accessRows: readonly ValueRow[] = [
     in: "authorization",
     when: /^(?:password )?secret$/,
     write: "HERE > root secret NAME",
-    note: "NAME is the Secret that contains the password.",
   },
   {
     words: "root",
     in: "authorization",
     when: /^(?!.*\$|(?:password )?(?:env|secret|generated) )/,
     write: "HERE > root env MILVUS_ROOT_PASSWORD",
-    note: "The password is then read from that environment variable. On Kubernetes, use `root secret NAME` instead.",
+    note:
+      "The password can't be written in this file, so set that variable in `.env`, next to compose.yaml. On " +
+      "Kubernetes, use `root secret NAME` instead, with the name of a Secret that holds the password.",
   },
   {
     words: "credentials",

@@ -1,8 +1,7 @@
 /** The values for goals, sizes, placement and targets. */
 import type { ValueRow } from "./row.ts";
 
-const oneLoss =
-  "By default, `survive` assumes that one out of three fails. For a different total, add it, as in `of 5`.";
+const oneLoss = "This plans for the loss of one out of three. If you have five, add `of 5`.";
 
 const oneClusterEach =
   "Give each environment its own cluster, as in `cluster dev standalone extends base < … >`, and put the " +
