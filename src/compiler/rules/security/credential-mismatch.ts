@@ -132,7 +132,7 @@ export const credentialMismatch = defineRule({
         sources.length === shown.length
           ? `the same value${sources.length > 1 ? "s" : ""} as ${listed(sources)}`
           : `the ${listed(shown.map((one) => one.side))} of "${server.name}"`;
-      const instead = ours.at === undefined ? " (it's unset, so Milvus uses its default)" : "";
+      const instead = ours.at === undefined ? ". Without that, Milvus uses its default" : "";
       context.report(certain.length > 0 ? "inFile" : "oneSided", {
         at: theirs.at ?? ours.at ?? server.at,
         component: server.component,
