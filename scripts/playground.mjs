@@ -34,6 +34,7 @@ const lateModules = {
       "intendedName",
       "reportSection",
     );
+    defer(/\/bind\/reports\.ts$/, "reportWrongValue", "reportUpperCase", "reportWrongArguments");
     defer(/\/guesses\/guess\.ts$/, "readGuess", "withClosers", "withoutFutileFixes");
     defer(/\/guesses\/exact-fix\.ts$/, "withExactFix");
     defer(/\/guesses\/last-help\.ts$/, "withLastHelp");
