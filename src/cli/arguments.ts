@@ -127,12 +127,20 @@ function checkedValue(option: Option, value: string | undefined, isRepeated: boo
   return meant;
 }
 
-function checkOperands({ name, operands, usage }: Command, given: readonly string[]): void {
+function checkOperands(command: Command, given: readonly string[]): void {
+  const { name, operands, options, usage } = command;
   const form = `Use \`milvusc ${name} ${usage[0]}\`.`;
   if (given.length < operands.least) throw new UsageError(`missing ${operands.what}`, form);
   if (given.length > operands.most)
     throw new UsageError(`unexpected argument "${given[operands.most]}"`, form);
-  for (const word of given) checkChoice(operands.what, word, operands.choices);
+  const lists = (choices: Choices | undefined, word: string) =>
+    typeof choices === "object" && choices.includes(word);
+  for (const word of given) {
+    const option = options.find(({ choices }) => lists(choices, word));
+    if (option && typeof operands.choices === "object" && !lists(operands.choices, word))
+      throw new UsageError(`unexpected argument "${word}"`, `Use --${option.name} ${word}.`);
+    checkChoice(operands.what, word, operands.choices);
+  }
 }
 
 /** Throws if `choices` is a list that does not contain `word`. */

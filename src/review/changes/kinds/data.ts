@@ -27,6 +27,7 @@ import { resizingRisk } from "./members.ts";
 import { describeMove } from "./moves.ts";
 import { describeReplacement } from "./outage.ts";
 import { explainIgnoredTenant } from "./pulsar-tenant.ts";
+import { valuesThatKeepQueue } from "./queue-values.ts";
 import { describeValues } from "./restart-values.ts";
 import { describeUnusedDisk, hasOtherBacking } from "./unused-disk.ts";
 import { seriesUpgrade, versionOf } from "./versions.ts";
@@ -165,26 +166,11 @@ const movedQueue = defineChange({
       // The default queue differs between release series.
       const upgrade = seriesUpgrade(comparison);
       const helpForProgram = upgrade
-        ? `${keep}. Then run ${upgradeCommand(comparison.after)}.`
+        ? `${keep}, because the default depends on the Milvus version. Then run ${upgradeCommand(comparison.after)}.`
         : `${keep}, or ${otherwise}.`;
       return { ...stored, helpForProgram };
     }),
 });
-
-/** Returns the advice with the Helm values that keep a distributed cluster on its old queue, if they are known. */
-function valuesThatKeepQueue(
-  { before: old, after: now }: Comparison,
-  before: StoreChange["before"],
-  after: StoreChange["after"],
-): string | undefined {
-  const [kept, dropped] = [before, after].map(({ product, placement, workloads }) =>
-    product === "woodpecker" ? product : placement === "deployed" ? workloads[0] : undefined,
-  );
-  if (!now.chart || now.mode !== "distributed" || !kept || !dropped || kept === dropped)
-    return undefined;
-  const cause = old.mode === now.mode ? "" : "A distributed cluster has another default queue. ";
-  return `${cause}Keep the old queue with \`${kept}.enabled: true\` and \`${dropped}.enabled: false\``;
-}
 
 const reboundVolume = {
   why:
