@@ -96,6 +96,7 @@ export async function checkMilvus(site: Site): Promise<Restarters> {
 /** Prints the workloads that a procedure may stop or delete. */
 export async function announceWorkloads(site: Site): Promise<void> {
   const names = (await listWorkloads(site)).filter(isOwn).map(({ reference }) => `  ${reference}`);
+  if (names.length === 0) return;
   site.run.print(["Only these workloads will be stopped or deleted:", ...names].join("\n"));
 }
 

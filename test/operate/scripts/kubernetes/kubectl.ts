@@ -132,6 +132,17 @@ function patchedLocally(object, patch) {
   return object;
 }
 
+/** A patch of a workload names only the fields of a container that it changes. */
+function withContainers(workload, patch) {
+  const changes = patch.spec?.template?.spec?.containers;
+  if (changes === undefined) return patch;
+
+  const containers = workload.spec.template.spec.containers.map((container) =>
+    merged(container, changes.find(({ name }) => name === container.name) ?? {}),
+  );
+  return merged(patch, { spec: { template: { spec: { containers } } } });
+}
+
 function exec({ cluster, words, flags, input }) {
   // Nothing here answers as Milvus or etcd would, so `apply` can't count the rows.
   if (flags.container && words[1] !== "bash")
@@ -230,7 +241,9 @@ const verbs = {
       const keys = keysOf({ cluster, words, flags });
       // Only `milvusc apply` sends a list of operations to the server.
       const toMerge = (key) =>
-        Array.isArray(patch) ? patchedLocally(structuredClone(cluster.get(key)), patch) : patch;
+        Array.isArray(patch)
+          ? patchedLocally(structuredClone(cluster.get(key)), patch)
+          : withContainers(cluster.get(key), patch);
       for (const key of keys) cluster.patch(key, toMerge(key), "dry-run" in flags);
       return flags.output ? printJson(cluster, [cluster.get(keys[0])]) : "";
     }

@@ -9,7 +9,7 @@ import { Failure } from "../../../cluster/tools.ts";
 import { claimsOf } from "../../../scripts/kubernetes/claims.ts";
 import type { JobRun } from "../../job.ts";
 import { openSite, type Site } from "../site.ts";
-import { toSuffix } from "./record.ts";
+import { toSuffix, toVersion } from "./record.ts";
 
 /** Returns the site of an upgrade from the version `from`. Its workloads are those of all versions. */
 export async function openUpgradeSite(
@@ -79,6 +79,17 @@ export function finishUpgrade({ lock }: Site): Promise<void> {
 export function adviseNext({ lock, run, suffix }: Site): void {
   const { unfinished, next } = lock.data;
   if (run.script !== undefined && unfinished === suffix && next) run.print(next);
+}
+
+/** Returns the path of a file in the folder `.milvus-VERSION`, which is next to the generated files. */
+export function locateOldFile({ run, suffix }: Site, name: string): string {
+  const { host, built } = run.session;
+  return host.paths.resolve(host.cwd, built.folder, `.milvus-${toVersion(suffix)}`, name);
+}
+
+export function readOldFile(site: Site, name: string): string | undefined {
+  const reading = site.run.session.host.read(locateOldFile(site, name));
+  return reading.kind === "text" ? reading.text.replace(/\n+$/, "") : undefined;
 }
 
 /** Returns a test for the names of the stores' PVCs. */

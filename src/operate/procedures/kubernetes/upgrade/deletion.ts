@@ -18,6 +18,7 @@ import {
   matchClaims,
   openUpgradeSite,
 } from "./course.ts";
+import { adoptRecordFiles } from "./migrations/record-files.ts";
 import { deleteRecord, readRecord, toSuffix } from "./record.ts";
 import { deleteSnapshot, deleteTrialSnapshots, listSnapshots } from "./snapshots.ts";
 
@@ -33,6 +34,7 @@ export async function createDeletionJob(task: DeletionTask, run: JobRun): Promis
       : {
           name: `delete the rollback copy of Milvus ${copy.version}`,
           async run() {
+            await adoptRecordFiles(siteOf(copy));
             await deleteCopy(siteOf(copy), matchClaims(task.running));
             run.print("Deleted the rollback copy.");
           },
@@ -43,7 +45,14 @@ export async function createDeletionJob(task: DeletionTask, run: JobRun): Promis
       const suffixes = [site, ...task.copies.map(siteOf)].map(({ suffix }) => suffix);
       await lockUpgrade(site, "upgrade", suffixes);
       await run.confirmPlan();
-      return task.copies.map(toStage);
+      // A script also deletes what an interrupted run has left of a copy that has no record.
+      const unrecorded: Copy = {
+        version: task.running.milvus.text,
+        time: undefined,
+        state: "making",
+        objects: [],
+      };
+      return (task.copies.length > 0 ? task.copies : [unrecorded]).map(toStage);
     },
     checkLock: () => site.lock.check(),
     async close(hasFailed) {

@@ -15,6 +15,7 @@ import {
   noteUnfinished,
   openUpgradeSite,
 } from "./course.ts";
+import { adoptRecordFiles } from "./migrations/record-files.ts";
 import { keepCopies, readRecord, recordState, requireCopies } from "./record.ts";
 import { rollbackStages } from "./rollback.ts";
 
@@ -32,6 +33,7 @@ export async function createUpgradeJob(task: UpgradeTask, run: JobRun): Promise<
     async open() {
       await lockUpgrade(site, "upgrade");
       await run.confirmPlan();
+      await adoptRecordFiles(site);
       return task.verbs.flatMap((verb) => stagesByVerb[verb](site, task));
     },
     checkLock: () => site.lock.check(),

@@ -34,7 +34,7 @@ export function toVersion(suffix: string): string {
   return suffix.replaceAll("-", ".");
 }
 
-function nameRecord({ namespace, suffix }: Site): string {
+export function nameRecord({ namespace, suffix }: Site): string {
   return `milvusc-upgrade-${namespace.instance}-${suffix}`;
 }
 

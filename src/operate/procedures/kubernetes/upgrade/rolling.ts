@@ -16,12 +16,13 @@ import {
   adviseNext,
   finishUpgrade,
   isUnfinished,
+  locateOldFile,
   lockUpgrade,
   noteUnfinished,
   openUpgradeSite,
+  readOldFile,
   readTag,
 } from "./course.ts";
-import { toVersion } from "./record.ts";
 import { replaceRoles } from "./roles.ts";
 
 export async function createRollingJob(task: RollingTask, run: JobRun): Promise<Job> {
@@ -53,10 +54,7 @@ function nameBackupJob({ run, suffix }: Site): string | undefined {
 }
 
 /** Only this file tells a script's `upgrade` that the user has made a backup with their own tools. */
-function locateMarker({ run, suffix }: Site): string {
-  const { host, built } = run.session;
-  return host.paths.resolve(host.cwd, `${built.folder}/.milvus-${toVersion(suffix)}/rolling`);
-}
+const markerName = "rolling";
 
 async function makeBackup(site: Site, { verbs }: RollingTask): Promise<void> {
   const { run, namespace, lock } = site;
@@ -68,7 +66,8 @@ async function makeBackup(site: Site, { verbs }: RollingTask): Promise<void> {
     await run.ask("Back up all collections");
     if (verbs.includes("upgrade")) return;
     const { host } = run.session;
-    return host.rename(host.writeTemporary(locateMarker(site), "saved\n"), locateMarker(site));
+    const marker = locateOldFile(site, markerName);
+    return host.rename(host.writeTemporary(marker, "saved\n"), marker);
   }
 
   await deleteObject(site, `job/${job}`, { propagation: "Foreground" });
@@ -93,8 +92,7 @@ async function hasBackup(site: Site): Promise<boolean> {
   const job = name === undefined ? undefined : await findObject(site, `job/${name}`);
   if (job !== undefined) return isComplete(job);
   // milvusc 0.19 wrote the marker after each backup.
-  const reading = site.run.session.host.read(locateMarker(site));
-  return "text" in reading && reading.text.trim() !== "";
+  return Boolean(readOldFile(site, markerName));
 }
 
 async function upgradeRoles(site: Site, { verbs }: RollingTask): Promise<void> {
@@ -149,9 +147,4 @@ async function finishRolling(site: Site): Promise<void> {
   const job = nameBackupJob(site);
   if (job !== undefined) await deleteObject(site, `job/${job}`, { propagation: "Foreground" });
   await finishUpgrade(site);
-
-  const marker = locateMarker(site);
-  if (host.kindOf(marker) === "nothing") return;
-  host.removeFile(marker);
-  host.removeEmptyFolder(host.paths.resolve(marker, ".."));
 }

@@ -13,7 +13,7 @@ import { toKibibytes } from "../trials.ts";
 const group = "snapshot.storage.k8s.io";
 const resource = `volumesnapshots.${group}`;
 const purposeLabel = "milvusc/purpose";
-const manifestKey = "milvusc/pvc";
+export const manifestKey = "milvusc/pvc";
 
 /** Returns whether Kubernetes knows snapshots, and the user may list them. Any other answer throws. */
 async function hasSnapshots({ namespace }: Site): Promise<boolean> {
