@@ -223,7 +223,7 @@ function aboutComparison({ name }: ProgramFile, hasParent: boolean, script?: str
       "Next, run this import again with `--script compare.sh`. That script compares the cluster file with the " +
       "running cluster, and changes nothing."
     );
-  return `${next}\n  milvusc apply ${name === defaultName ? "" : `${pathWord(name)} `}--plan`;
+  return `${next}\n  milvusc apply ${name === defaultName ? "" : `${pathWord(name)} `}--dry-run`;
 }
 
 function aboutEdit(files: readonly EditedFile[]): readonly string[] {
