@@ -1,7 +1,9 @@
 /** Parses the command line. Errors for unknown names suggest the nearest one. */
+
 import { parseArgs } from "node:util";
 import { suggest } from "../base/diagnostics/suggest.ts";
 import type { Host } from "../base/host/host.ts";
+import { targetEntries } from "../review/targets.ts";
 import {
   type Call,
   type Choices,
@@ -134,7 +136,9 @@ function checkOperands(command: Command, given: readonly string[]): void {
   if (given.length > operands.most)
     throw new UsageError(`unexpected argument "${given[operands.most]}"`, form);
   const lists = (choices: Choices | undefined, word: string) =>
-    typeof choices === "object" && choices.includes(word);
+    choices === "targets"
+      ? targetEntries.some((target) => target.name === word)
+      : typeof choices === "object" && choices.includes(word);
   for (const word of given) {
     const option = options.find(({ choices }) => lists(choices, word));
     if (option && typeof operands.choices === "object" && !lists(operands.choices, word))

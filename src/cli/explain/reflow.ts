@@ -3,8 +3,11 @@ import type { PrettyStyle } from "../../base/diagnostics/render/style.ts";
 import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 
 /** A fenced block, or else a paragraph or list item with its further lines. Indented blocks are examples. */
-const fenceOrParagraph =
-  /^ *```[\s\S]*?^ *```|^(?: *(?:[*>]|\d+\.) |(?![\s|#]|milvusc \w+ -))[^\n]+(?:(?<!:)\n(?! *(?:[*|#\n]|\d+\. |```|$)| {4})[^\n]+)*/gm;
+const fenceOrParagraph = new RegExp(
+  /^ *```[\s\S]*?^ *```|^(?: *(?:[*>]|\d+\.) |(?![\s|#]|milvusc \w+ -))[^\n]+/.source +
+    /(?:(?<!:)\n(?! *(?:[*|#\n]|\d+\. |```|$)| {4})[^\n]+)*/.source,
+  "gm",
+);
 
 /** Returns the text with each paragraph that is too wide filled anew. Code and tables stay as they are. */
 export function reflow(text: string, style: Pick<PrettyStyle, "columns">): string {

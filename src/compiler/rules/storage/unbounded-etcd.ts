@@ -92,7 +92,9 @@ export const unboundedEtcd = defineRule({
           at: server.at,
           component: server.component,
           params: { name: server.name },
-          help: `Give "${server.name}" the variables ETCD_AUTO_COMPACTION_MODE=revision and ETCD_AUTO_COMPACTION_RETENTION=1000.`,
+          help:
+            `Give "${server.name}" the variables ETCD_AUTO_COMPACTION_MODE=revision and ` +
+            "ETCD_AUTO_COMPACTION_RETENTION=1000.",
         });
     },
   },

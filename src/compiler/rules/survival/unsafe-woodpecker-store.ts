@@ -92,7 +92,8 @@ export const unsafeWoodpeckerStore = defineRule({
 
 function adviseChart({ mode }: View): string {
   return mode === "standalone"
-    ? "Use another message queue by setting `standalone.messageQueue: rocksmq`, or run one replica with `minio.mode: standalone`."
+    ? "Use another message queue by setting `standalone.messageQueue: rocksmq`, or run one replica with " +
+        "`minio.mode: standalone`."
     : "Use Pulsar as the message queue by setting `woodpecker.enabled: false` and `pulsarv3.enabled: true`.";
 }
 

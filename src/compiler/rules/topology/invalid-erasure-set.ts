@@ -57,12 +57,13 @@ export const invalidErasureSet = defineRule({
     const isFew = count < 4;
     if (!isUneven && !isFew) return;
     const better = isFew ? [safeMembers.objects] : [count - 1, count + 1];
+    const orOne = isFew ? ", or only 1 if you don't need it to survive a failure" : "";
     const small = count === 2 ? "two" : "three";
     report(!isUneven ? small : isFew ? "few" : "uneven", {
       at: ["dependencies", "objects"],
       component: name,
       params: { count, product: name },
-      help: `Use ${better.join(" or ")} replicas${isFew ? ", or only 1 if you don't need it to survive a failure" : ""}.`,
+      help: `Use ${better.join(" or ")} replicas${orOne}.`,
       ...(!isUneven && { severity: "warning", why: whySmall[small] }),
       // The suggested member counts are even, so they divide into erasure sets of equal size.
       fixes: better.map((number) => write(`${name}(${number})`)),
