@@ -113,6 +113,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/catalog/charts",
       "src/compiler/catalog/outbound.ts",
       "src/compiler/catalog/listeners.ts",
+      "src/compiler/catalog/version.ts",
       "src/compiler/catalog/stores/healing.ts",
       "src/compiler/catalog/stores/heal-obstacles.ts",
       "src/compiler/catalog/stores/long-stop.ts",

@@ -14,6 +14,7 @@ import {
   renderNotice,
   uniqueNotices,
 } from "../../base/diagnostics/notice.ts";
+import { isKubernetes } from "../../compiler/model/queries.ts";
 import { acceptanceOf, describeAllow, type OldAndNewViews, withUsedUpAllow } from "./allow.ts";
 import { findCause } from "./cause.ts";
 import { listChangedValues } from "./changed-values.ts";
@@ -325,8 +326,8 @@ export function asDeleted(difference: Difference): Difference {
   };
   const why =
     "The containers will keep running, with no files to start them on the same data again.";
-  const isCompose = difference.target === "compose";
-  const change = { ...changeOf(deletedDeployment, found), ...(isCompose && { why }) };
+  const mayBePruned = difference.before === undefined || isKubernetes(difference.target);
+  const change = { ...changeOf(deletedDeployment, found), ...(!mayBePruned && { why }) };
   return { ...difference, rank: "data", note: undefined, changes: [change] };
 }
 

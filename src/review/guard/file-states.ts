@@ -59,7 +59,7 @@ export interface NewFiles {
   readonly main: string;
   /** The main file comes first. */
   readonly states: readonly FileState[];
-  /** Set for the files of an earlier revision, which this release might not generate from `resolved` in the same way. */
+  /** Set for the files of an earlier revision, which this release might generate differently. */
   readonly asRead?: {
     /** On Compose, the main file with what it extends. */
     readonly merged: string | undefined;

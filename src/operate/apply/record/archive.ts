@@ -6,7 +6,7 @@ import type { Built } from "../../cluster/built.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { parsed } from "../../cluster/output.ts";
 
-/** All that `apply` needs to install a revision again, whatever a later release would generate from its cluster file. */
+/** All that `apply` needs to install a revision again, whatever a later release would generate for it. */
 const revisionFiles = z.object({
   target: z.string(),
   /** The generated files. The main file comes first. */

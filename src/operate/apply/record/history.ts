@@ -9,8 +9,14 @@ import { dataOf } from "../../../review/changes/subject.ts";
 import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
 import { migratePasswords } from "./migrations/old-records.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
-import type { RefusedMilvus } from "./refused.ts";
 import { summarizeView } from "./summary.ts";
+
+export interface RefusedMilvus {
+  /** The installed version. */
+  readonly refused: string;
+  /** The version that has used the data. Before Milvus 2.6.8, the data check only knows its line, such as `2.5`. */
+  readonly newer: string;
+}
 
 /** What is known of the data besides the workloads. */
 export interface Evidence {

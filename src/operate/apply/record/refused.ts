@@ -10,7 +10,7 @@ import type { Project } from "../../cluster/docker/project.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
 import { isReady, listStatuses } from "../kubernetes/checks/pods.ts";
-import type { Evidence, History, Sides } from "./history.ts";
+import type { Evidence, History, RefusedMilvus, Sides } from "./history.ts";
 
 /** The first line of `refuse_older_line` in compiler/emit/data-check/8-verdict.sh. */
 const refusal =
@@ -19,7 +19,7 @@ const refusal =
 /** More than a refusal has. */
 const logLines = 20;
 
-/** Returns the version or line that the data check has named, if one of these Milvus containers ended with its refusal. */
+/** Returns the version or line that the data check has named, if it refused one of these Milvus containers. */
 export async function readRefusalInLogs(
   { engine }: Project,
   containers: readonly Inspected[],
@@ -51,13 +51,6 @@ export function findRefusalInPods(pods: readonly KubeObject[]): string | undefin
     .map(({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.message ?? "")
     .map((message) => refusal.exec(message)?.[1])
     .find((version) => version !== undefined);
-}
-
-export interface RefusedMilvus {
-  /** The installed version. */
-  readonly refused: string;
-  /** The version that has used the data. Before Milvus 2.6.8, the data check only knows its line, such as `2.5`. */
-  readonly newer: string;
 }
 
 /**

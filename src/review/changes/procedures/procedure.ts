@@ -4,6 +4,7 @@
  * change in two, or to restore a backup into a new cluster.
  */
 
+import { isKubernetes } from "../../../compiler/model/queries.ts";
 import { currentText, isSameResolved } from "../../../compiler/read/value.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
@@ -53,7 +54,7 @@ export function moveFor(
     disks.some(({ kind }) => kind === "none"),
   );
   if (diskless) return { reason: `${diskless.product} has no volume` };
-  const adopt = before.target === "compose" ? platform.adopt : undefined;
+  const adopt = isKubernetes(before.target) ? undefined : platform.adopt;
   const move = (before.target === after.target ? platform.move : adopt)?.(comparison, rebuild);
   if (move === undefined)
     return { reason: `milvusc has no migration from ${oldPlatform.name} to ${platform.name}` };

@@ -1,4 +1,4 @@
-/** The upgrade.sh of milvusc 0.7 kept the record of a rollback copy in files. This moves that record into the cluster. */
+/** The upgrade.sh of milvusc 0.7 kept the record of a rollback copy in files. This moves it into the cluster. */
 
 import { patchObject, writeRecord } from "../../changes.ts";
 import { findObject, type Site } from "../../site.ts";
