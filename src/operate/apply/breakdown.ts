@@ -16,7 +16,7 @@ const crashLoops = {
   plain: { crashes: 2, seconds: 0 },
   /** A data store that has only just started may not serve yet, and a data store's own members wait for each other. */
   excusable: { crashes: 3, seconds: 90 },
-  /** One large request can cause one kill, but not two in a row. */
+  /** An older replica may have been killed long ago, by one large request. */
   memory: { crashes: 1, seconds: 0 },
 } as const;
 
@@ -38,6 +38,7 @@ export class BreakdownWatch {
   /** By replica and kind: since when it has had another fault without a pause. */
   #faults = new Map<string, number>();
   #hasSeenStoreStart = false;
+  #firstStepAt: number | undefined;
   #upAt: number | undefined;
   #downSince: number | undefined;
 
@@ -54,6 +55,7 @@ export class BreakdownWatch {
   }
 
   noteStep(now: number): void {
+    this.#firstStepAt ??= now;
     this.#upAt ??= now;
   }
 
@@ -84,6 +86,9 @@ export class BreakdownWatch {
       if (replica === undefined || fault === undefined) continue;
 
       if (isCrash(fault)) {
+        // A load that ends in a kill takes as long the next time, so one kill of a new replica is enough.
+        const isNew = (cause.createdAt ?? 0) >= Math.floor(this.#firstStepAt ?? Infinity);
+        if (isNew && fault.kind === "out-of-memory") throw await explain(cause, "was killed");
         if (await this.#isLoop({ ...cause, replica, fault }, progress, now))
           throw await explain(cause, "keeps crashing");
         continue;
@@ -154,7 +159,9 @@ function isStartFault(fault: Fault | undefined): boolean {
 
 /** Returns the failure for a cause, with the line of the log that explains a crash. */
 export async function explain(cause: Cause, predicate: string): Promise<Failure> {
-  const message = `${cause.component} ${predicate}: ${cause.reason}`;
+  // Docker forgets the exit code at each restart, and the reason then says no more than the predicate.
+  const isBare = cause.fault?.kind === "crash" && cause.fault.exitCode === undefined;
+  const message = `${cause.component} ${predicate}${isBare ? "" : `: ${cause.reason}`}`;
   if (!isStartFault(cause.fault)) return new Failure(message);
 
   const log = cause.fault?.kind === "crash" ? await readLog(cause) : [];

@@ -162,6 +162,8 @@ export interface Cause {
   readonly fault?: Fault;
   /** Identifies that replica. Missing if it is about to be replaced, or if something is already curing its fault. */
   readonly replica?: string | undefined;
+  /** When that replica was created. Set after a crash. */
+  readonly createdAt?: number;
   /** The container has crashed, and has no restart policy. */
   readonly staysDown?: boolean;
   /** Set after a crash. Returns the last lines of the log. The caller hides the secrets that it knows. */

@@ -1,6 +1,7 @@
 /** A change that brings Milvus down, and how `apply` gets back to the revision that worked. */
 import { describe, expect, test } from "vitest";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
+import { drawFrom } from "../../generator/runs.ts";
 import { program, targets, World } from "./world.ts";
 
 const panic = "panic: invalid schedule task policy";
@@ -260,7 +261,7 @@ test.each(["compose", "k8s", "helm"])(
     );
     expect(kills.length).toBeGreaterThan(4);
 
-    for (const kill of kills) {
+    for (const kill of await drawFrom(kills, process.env.FAULTS === "all" ? 1 : 0.2)) {
       const world = await changed(target, withMemory(target, "5Gi"));
       world.fault = (_, index) => (index === kill ? "killed" : undefined);
       await world.apply();

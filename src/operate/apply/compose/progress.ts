@@ -151,6 +151,7 @@ export class Watch {
       readLog,
       isFirstCrash: crash.exits === 1 && condition !== "failing",
       replica: raw.Id,
+      createdAt: container.createdAt,
     };
   }
 }

@@ -91,3 +91,14 @@ test("a panic is found at the end of a line that the C++ core has begun", async 
   ];
   expect(await readCrashLines(async () => log)).toEqual(["panic: no policy"]);
 });
+
+test.each([
+  [1, 0],
+  [-100, "never"],
+])("one kill of a replica that was created at %i ends the run: %s", async (createdAt, seconds) => {
+  const watch = new BreakdownWatch();
+  watch.noteStep(0);
+  expect(await follow(() => failing(crash(0, { createdAt }, "out-of-memory")), watch)).toBe(
+    seconds,
+  );
+});

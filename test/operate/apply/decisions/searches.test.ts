@@ -199,3 +199,21 @@ test("Ctrl-C ends the wait", async () => {
   };
   await expect(finish(doctor, {}, controller)).rejects.toThrow(Interruption);
 });
+
+test("a load of five minutes is not reverted, even if it is short of memory on the way", async () => {
+  const loadingAt = (time) => withLists({ loading: [{ name: "c", percent: 1 + time / 5 }] });
+  const doctor = (time) => {
+    if (time >= 300) return ready;
+    return time > 100 && time < 150
+      ? withError(loadingAt(time), "exhausted-memory")
+      : loadingAt(time);
+  };
+  expect(await finish(doctor, { reverts: true })).toMatchObject({ outcome: "applied", time: 300 });
+});
+
+test("a load that has too little memory to go on is reverted", async () => {
+  const { breakdown, time } = await finish(() => withError(loading, "exhausted-memory"), {
+    reverts: true,
+  });
+  expect([breakdown?.message, time]).toEqual([expect.stringContaining("enough memory"), 30]);
+});

@@ -145,6 +145,7 @@ function explainPod(
           reason: `${name} ${describeFault(fault)}`,
           fault,
           replica,
+          createdAt: container.createdAt,
           isFirstCrash: fault.exits === 1 && pod.spec?.restartPolicy !== "Never",
           readLog: () => readCrashLog(namespace, pod, container),
         },
