@@ -27,6 +27,11 @@ export function withLaunch(call: Call, launch: Launch): Call {
   return { ...whole, values, host: hideRollbackMarker(call.host) };
 }
 
+/** `apply --rollback` can finish the rollback of a script, which has made the main file invalid. */
+export function withoutRollbackMarker(call: Call): Call {
+  return call.has("rollback") ? { ...call, host: hideRollbackMarker(call.host) } : call;
+}
+
 /** Returns the build of the script's cluster. With OVERWRITE=1, it may replace generated files that were edited. */
 export async function planLaunch(planned: PlannedBuild, launch: Launch): Promise<PlannedBuild> {
   const refused = planned.plan.folders

@@ -25,7 +25,7 @@ import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
 import { compileCluster, selectionOf } from "./compile.ts";
 import { type Computer, interruptedCode, readEnvironment } from "./environment.ts";
-import { planLaunch, withLaunch } from "./launch.ts";
+import { planLaunch, withLaunch, withoutRollbackMarker } from "./launch.ts";
 import { type OpenCluster, openPlanned, withRecoveredVariables } from "./open.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, chooseRevision, createBuilder, readRequest } from "./request.ts";
@@ -45,7 +45,7 @@ export async function applyProgram(call: Call, machine: Machine, user: User): Pr
   // A missing variable must end the run now, and not when the doctor needs it.
   tokenOf(call);
   const launch = readLaunch(call.host);
-  const whole = launch ? withLaunch(call, launch) : call;
+  const whole = launch ? withLaunch(call, launch) : withoutRollbackMarker(call);
   chooseProcedure(whole);
   chooseRevision(whole);
   return await runSession(whole, { machine, user }, applyCluster, launch);

@@ -34,7 +34,9 @@ export async function createMove(task: MoveTask, run: JobRun, project: Project):
   const { engine, built, main } = project;
   const folders = new MoveFolders(run.session, task.comparison);
   const now = new ComposeFiles(run, engine, built.view, built.folder, main.text);
-  const hasOldFile = before !== after && folders.hasOldFile(mainFileHash(before));
+  // Without the earlier files, `before` is the cluster file, whose view has no hash.
+  const oldHash = mainFileHash(before);
+  const hasOldFile = oldHash !== "" && folders.hasOldFile(oldHash);
   const old = hasOldFile ? new ComposeFiles(run, engine, before, folders.old) : undefined;
 
   const name = old

@@ -182,6 +182,10 @@ test("nobody can start a half-restored cluster, and another checkout finishes th
   expect(() => server.up()).toThrow();
   expect(await failStep(server, "delete-copy")).toMatchSnapshot();
 
+  const withApply = server.copy();
+  await withApply.succeed("milvusc apply --rollback");
+  expect(withApply.host.files()).toEqual(fresh.host.files());
+
   server.checkOut(upgraded.host.files());
   await failStep(server, "copy");
   await runSteps(server, "rollback");
