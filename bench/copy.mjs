@@ -53,7 +53,7 @@ const measuring = `timed() {
 
 /** Returns the lines of `measuring`, for the load in the spare that the move has left. */
 function timeCopies() {
-  const tasks = readFileSync(pathOf("../src/operate/scripts/shell/file-tasks.sh"), "utf8");
+  const tasks = readFileSync(pathOf("../src/operate/procedures/file-tasks.sh"), "utf8");
   const container = {
     name: "copy",
     image: `docker.io/milvusdb/milvus:v${version}`,

@@ -57,10 +57,10 @@ export function renderMoveScript(moves: readonly ScriptedMove[], place: ScriptPl
     "",
     `The migration locks the cluster, and is safe to interrupt and run again. ${fitsOneChange}`,
   ];
-  const calls = moves.flatMap((move) => [
+  const calls = moves.flatMap((move, index) => [
     "",
     ...carryFiles(move),
-    ...callOf(move.change, move.rebuild),
+    ...callOf(move.change, move.rebuild, index === moves.length - 1),
   ]);
   return render(header, place, [`"" | check | back`, "[check | back]"], calls);
 }
@@ -113,12 +113,13 @@ function render(
   return stampedScript(`${lines.join("\n")}\n`);
 }
 
-function callOf(change: Change, rebuild: Rebuild): Commands {
+/** The last call replaces the shell, so that a signal to the script reaches milvusc. */
+function callOf(change: Change, rebuild: Rebuild, isLast = true): Commands {
   const { target: targets = [] } = rebuild.options;
   const whole = targets.length > 1 ? { ...change, targets } : change;
   return [
     `MILVUSC_CHANGE=${shellWord(JSON.stringify(whole))} \\`,
-    `  MILVUSC_SCRIPT="$0" MILVUSC_STEP="$*" ${applyCall(rebuild, change.target)}`,
+    `  MILVUSC_SCRIPT="$0" MILVUSC_STEP="$*" ${isLast ? "exec " : ""}${applyCall(rebuild, change.target)}`,
   ];
 }
 

@@ -173,7 +173,7 @@ export class ProjectJobLock {
   #refusal(markers: readonly Inspected[], isUnfinished: boolean, run: string | undefined): Failure {
     const procedure = { job: "job", ...procedureInMarkers(markers, this.#project), isUnfinished };
     const { reason, remedy } = lockRefusal(this.#project, procedure, run);
-    return new Failure(reason, remedy);
+    return new Failure(reason, [...remedy, "Nothing was changed."]);
   }
 
   async #readJob(job: string): Promise<void> {

@@ -355,7 +355,8 @@ test("a move of the objects does not ask a shared network for the old store by i
     addresses.push(options.variables?.OLD_URL);
     return run(words, options);
   };
-  await server.run(move);
+  // The mock gives the network another name, which would count as a hotfix.
+  await server.run(`OVERWRITE=1 ${move}`);
   expect(addresses.filter(Boolean), server.log).toEqual([`http://${id}:9000`]);
 });
 

@@ -183,10 +183,19 @@ export class Server extends World {
     const cwd = createFolder();
     mkdirSync(join(cwd, posix.dirname(path)), { recursive: true });
     const standIn = `milvusc() { printf '%s\\0' "$MILVUSC_CHANGE" "$MILVUSC_SCRIPT" "$MILVUSC_STEP" "$@"; echo; }`;
-    const { stdout } = spawnSync("sh", ["-c", `${standIn}\n${this.file(path)}`, path, ...words], {
-      cwd,
-      encoding: "utf8",
-    });
+    const { stdout } = spawnSync(
+      "sh",
+      [
+        "-c",
+        `${standIn}\n${this.file(path).replace(" exec milvusc ", " milvusc ")}`,
+        path,
+        ...words,
+      ],
+      {
+        cwd,
+        encoding: "utf8",
+      },
+    );
     return stdout
       .split("\0\n")
       .slice(0, -1)
