@@ -76,10 +76,17 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 
 const rewritesByDefault = "Remove it. `milvusc fmt` rewrites the files by default.";
 
+const printsGraph =
+  "`milvusc graph` prints to standard output. To save the graph, redirect it, as in " +
+  "`milvusc graph --format svg > cluster.svg`.";
+
 /** The help for options of other tools that none of ours replaces. */
 const foreignOptions: Readonly<Record<string, string>> = {
   "fmt --write": rewritesByDefault,
   "fmt -w": rewritesByDefault,
+  "graph --out": printsGraph,
+  "graph --output": printsGraph,
+  "graph -o": printsGraph,
   "apply --force":
     "To skip the confirmation, use --yes. If `milvusc apply` refuses a change, its error says how to accept it.",
   "doctor --fix":
@@ -102,8 +109,13 @@ function findOption(command: Command, name: string, written: string): Option {
   const found = command.options.find((option) => option.name === name);
   if (found !== undefined) return found;
   const names = [...command.options, { name: "help" }].map((option) => `--${option.name}`);
+  // With their dashes, short names such as --out and --root would count as similar.
+  const similar = suggest(
+    written.replace(/^-+/, ""),
+    names.map((known) => known.slice(2)),
+  );
   const near =
-    names.find((known) => synonyms[known]?.includes(written)) ?? suggest(written, names)?.name;
+    names.find((known) => synonyms[known]?.includes(written)) ?? (similar && `--${similar.name}`);
   throw new UsageError(
     `\`milvusc ${command.name}\` has no option ${written}`,
     foreignOptions[`${command.name} ${written}`] ??

@@ -307,7 +307,10 @@ function unknownSeries(version: string): Refusal {
   const known = lines.map(({ name }) => name).join(", ");
   return {
     reason: `cannot plan this upgrade, because Milvus ${lineName(version)} is not a known version`,
-    help: isNewerSeries(version) ? "Update milvusc." : `The supported minor versions are ${known}.`,
+    help: isNewerSeries(version)
+      ? `The newest version that this milvusc knows is ${lines.at(-1)?.newest}. Check the number, or update ` +
+        "milvusc if you mean a newer release."
+      : `The supported minor versions are ${known}.`,
   };
 }
 

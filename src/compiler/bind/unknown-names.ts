@@ -4,7 +4,8 @@ import { type Entry, own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
 import type { Advice } from "../../base/diagnostics/advice.ts";
 import { nearestFix, safeFix, tentative, using, writeFix } from "../../base/diagnostics/define.ts";
-import { suggest } from "../../base/diagnostics/suggest.ts";
+import type { Fix } from "../../base/diagnostics/diagnostic.ts";
+import { type Suggestion, suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { productNames, roleNames } from "../catalog/products.ts";
@@ -44,7 +45,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
     : adviseOnForeignName(written, scope, similar === undefined);
   const near = isTypo || (translated === undefined && !isTooMany) ? similar : undefined;
   // `version` and `etcd` may also be words of a block whose bracket is missing.
-  const fixes = nearestFix(span, near).map((fix) => (other === undefined ? fix : tentative(fix)));
+  const fixes = fixName(written, near).map((fix) => (other === undefined ? fix : tentative(fix)));
   if (isProduct && near === undefined && translated === undefined)
     fixes.push(
       tentative(safeFix(using(`storage ${text}`), { span: before(span), text: "storage " })),
@@ -63,6 +64,18 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
     help,
     advises: translated?.advises,
   });
+}
+
+/** Corrects the name. In `querynodes 4`, the count also needs its `x`. */
+function fixName({ name, items }: ast.Entry, near: Suggestion | undefined): Fix[] {
+  const count = items[0]?.values[0];
+  const hasBareCount = count !== undefined && /^[1-9]\d*$/.test(textOfSpan(count.span));
+  if (near === undefined || !roleNames.includes(near.name) || !hasBareCount)
+    return nearestFix(name.span, near);
+
+  return [
+    writeFix(joinSpans(name.span, count.span), `${near.name} x${count.text.text}`, near.only),
+  ];
 }
 
 /** A translation costs more than the rest of an error, and nobody reads that many. */

@@ -132,7 +132,8 @@ function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluste
       // `allow` suppresses only warnings.
       severity: isAllowed(cluster, "invalid-version") ? "warning" : "error",
       help:
-        'Update milvusc. Until then, you can add `allow invalid-version "REASON"` to build this version as if it ' +
+        "Check the number, or update milvusc if you mean a newer release. Until then, you can add " +
+        '`allow invalid-version "REASON"` to build this version as if it ' +
         `were Milvus ${lineOf(version).name}.`,
     });
   return version;

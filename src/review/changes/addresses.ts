@@ -13,6 +13,7 @@ import type { Port, View, Workload } from "../../compiler/read/view.ts";
 import { milvusPorts, servesClients, targetOf } from "../../compiler/rules/listening.ts";
 import { objectsOf, servicesOf } from "../../compiler/rules/pods.ts";
 import { routesOf } from "../../compiler/rules/routes.ts";
+import type { Comparison } from "./pair.ts";
 
 /** Returns addresses in the form of `View.addresses`, such as `127.0.0.1:19530` or `Service proxy, port 19530`. */
 export function findLostAddresses(before: View, after: View): readonly string[] {
@@ -40,6 +41,20 @@ export function isStillPublished(address: string, { addresses }: Pick<View, "add
   const port = address.replace(/^[\d.]+:/, "");
   const balancer = address.replace(/node port \d+$/, "load balancer");
   return [address, balancer, port, `0.0.0.0:${port}`].some((wider) => addresses.includes(wider));
+}
+
+/** Returns the names of the clients' Service, if Helm values give the chart's objects another name. */
+export function findRenamedService({
+  before,
+  after,
+  chartEdits,
+  isOtherInstallation,
+}: Comparison): { readonly from: string; readonly to: string } | undefined {
+  const isEdited = chartEdits.some(({ path }) => /^(?:full)?nameOverride$/.test(path.join(".")));
+  if (!isEdited || isOtherInstallation || !before.chart || !after.chart) return undefined;
+
+  const [from, to] = [before, after].map((view) => view.workloads.find(servesClients)?.hosts[0]);
+  return from && to && from !== to ? { from, to } : undefined;
 }
 
 /** Returns the Compose services that still dial a name or a port that Milvus no longer has. */

@@ -234,6 +234,6 @@ function adviseMoreTime(handovers: readonly Handover[], sides: Sides): string {
 
   const field = `\`terminationGracePeriodSeconds: ${wholeHandoverSeconds}\``;
   return after.chart !== undefined
-    ? `${later} patch ${field} into the Deployment (see \`milvusc explain impact\`).`
+    ? `${later} patch ${field} into the Deployments of these nodes (see \`milvusc explain impact\`).`
     : `${later} set ${field} in the pod template.`;
 }

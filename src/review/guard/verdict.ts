@@ -134,10 +134,10 @@ function lastResorts({
   if (isDowngrade && refused.every(({ before }) => before?.stamp))
     return ["To build the older version in spite of the risk, add this to the cluster:", ...allows];
 
-  const deletion = refused.length > 0 ? "delete them and " : "";
+  const deletion = refused.length > 0 ? "delete its generated files and " : "";
   return [
     refused.every(({ before }) => before?.stamp)
-      ? `If you never started a cluster from the old files, ${deletion}build again with --new-cluster.`
+      ? `If you never started a cluster from the previous build, ${deletion}build again with --new-cluster.`
       : "milvusc can only migrate data from files that it generated. First switch to the unchanged cluster file " +
         "that `milvusc import` writes, and then make this change.",
     "If the data is already in its new location, or you don't need it, add this to the cluster:",

@@ -46,7 +46,7 @@ describe("the application has the main file", () => {
     expect(errors).toMatch(
       /project "shop".*--out shop\/milvus.*include: \[milvus\/compose.yaml\]/s,
     );
-    expect(errors).not.toMatch(/--force|delete them|allow data/);
+    expect(errors).not.toMatch(/--force|delete its generated files|allow data/);
     expect(Object.keys(files).sort()).toEqual(["c.mvs", `shop/${name}`]);
   });
 

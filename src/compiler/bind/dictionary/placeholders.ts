@@ -15,7 +15,13 @@ const notes: readonly (readonly [RegExp, string])[] = [
   [
     /\broot secret NAME/,
     "NAME is any name for the Secret that holds the root password, which keeps it out of this file. On Compose, " +
-      "put the password in `.env`, as the generated `.env.example` shows. On Kubernetes, create that Secret.",
+      "put the password in `.env`, as shown in the `.env.example` that `milvusc build` writes. On Kubernetes, " +
+      "create that Secret.",
+  ],
+  [
+    /\broot secret NAME "KEY"/,
+    'KEY is the name of the entry in the Secret, not the password itself. It defaults to "password", so ' +
+      "`root secret milvus-root` is enough.",
   ],
   [/\bexpose client PORT/, "PORT is the port on the host, usually 19530."],
   [

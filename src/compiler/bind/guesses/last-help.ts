@@ -16,6 +16,10 @@ export function withLastHelp(
   if (error.help !== undefined || error.fixes.length > 0 || entry === undefined) return error;
 
   const word = textOfSpan(error.primary);
+  const [, from, to] = /^x(\d+)\.\.([1-9]\d*)$/.exec(word) ?? [];
+  if (error.code === "invalid-value" && Number(from) > Number(to))
+    return { ...error, help: `Put the smaller number first: \`x${to}..${from}\`.` };
+
   const isForeignWord =
     word !== written.name.text && termsFor(word).some((term) => term.write && !term.in);
   const question = { ...surroundings, word };

@@ -6,7 +6,7 @@
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isLasting } from "../../read/cluster/disks.ts";
-import { isWithin, placeOf } from "../../read/paths.ts";
+import { isWithin, mountOf, placeOf } from "../../read/paths.ts";
 import { currentText } from "../../read/value.ts";
 import {
   type Disk,
@@ -82,7 +82,7 @@ function reportLostData(context: Context, server: Workload, stores: readonly Sto
     const disk = store.disks.find(
       ({ workload, kind }) => workload === server.name && kind === "none",
     );
-    return disk === undefined ? [] : [{ store, disk }];
+    return disk === undefined || isOnReadOnlyVolume(server, disk) ? [] : [{ store, disk }];
   });
   const [first] = lost;
   if (first === undefined) return;
@@ -103,6 +103,12 @@ function reportLostData(context: Context, server: Workload, stores: readonly Sto
     help: `For "${server.name}", ${[...remedies].join(", and ")}.`,
     severity: context.environment === "production" && isCertain ? "error" : undefined,
   });
+}
+
+/** `unwritable-data` reports such a volume, except in the pods that an installer creates. */
+function isOnReadOnlyVolume({ mounts, isInstalled }: Workload, { path }: Disk): boolean {
+  const mount = mountOf(mounts, path)?.mount;
+  return !isInstalled && mount?.isReadOnly === true && isLasting({ ...mount, isReadOnly: false });
 }
 
 /**

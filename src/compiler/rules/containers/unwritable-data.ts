@@ -58,7 +58,7 @@ export const unwritableData = defineFileRule({
           at: sealed.mount?.at ?? server.at,
           component,
           params: { name, path: sealed.path },
-          help: "Mount a writable volume at that path.",
+          help: adviseWritable(server, sealed.mount),
         });
         continue;
       }
@@ -97,6 +97,15 @@ export const unwritableData = defineFileRule({
     }
   },
 });
+
+function adviseWritable(server: Workload, mount: Mount | undefined): string {
+  if (mount === undefined || mount.kind === "file") return "Mount a writable volume at that path.";
+
+  const flag = podOf(server)
+    ? "`readOnly: true`"
+    : "`:ro` (or `read_only: true` in the long syntax)";
+  return `Remove ${flag} from the mount at ${mount.path}.`;
+}
 
 /** Whether a pod's mount is a hostPath, directly or through a PersistentVolume in the files. */
 function isOnNode(view: View, { kind, source }: Mount): boolean {

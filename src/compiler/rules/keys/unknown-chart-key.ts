@@ -40,8 +40,11 @@ export const unknownChartKey = defineFileRule({
   check({ view, report }) {
     const known = view.chart && lastKnownChartBefore(view.chart.text);
     const generalHelp = view.chart ? undefined : operatorHelp;
-    for (const { path, at, meant } of view.ignored) {
+    for (const { path, at, meant: similar } of view.ignored) {
       const key = path.join(".");
+      // A distributed cluster would ignore the key in `standalone` too.
+      const isForOtherMode = view.mode === "distributed" && similar === `standalone.${key}`;
+      const meant = isForOtherMode ? undefined : similar;
       if (view.chart && imageKey.test(key)) {
         report("image", {
           at,
@@ -73,14 +76,17 @@ function describeRunning({ milvus }: View, chartVersion: string): string {
 }
 
 /** Returns the help for a key that other charts or Milvus's own configuration have. */
-function adviseSection({ chart }: View, key: string): string | undefined {
+function adviseSection({ chart, mode }: View, key: string): string | undefined {
   if (chart === undefined) return undefined;
   if (/^replica(?:s|Count)$/.test(key))
     return "Remove it, and give each role its own count, as in `queryNode.replicas: 3`.";
-  if (key === "resources")
-    return "Move it into the section of a role, as in `queryNode.resources`.";
   if (/^(?:persistence|storageClass)$/.test(key))
     return "Set this for each data store, in `minio.persistence` and `etcd.persistence`.";
+  if (mode === "distributed" && chartNamed(chart.text).reads("queryNode", key))
+    return (
+      "These values deploy a distributed cluster, so move it into the section of each role that needs it, " +
+      `as in \`queryNode.${key}\`.`
+    );
   if (key === "standalone.enabled")
     return "Remove it. To run a standalone instance, set `cluster.enabled: false`.";
   if (key === "ingress.host") return "Move it into an entry of `ingress.rules`.";

@@ -1,6 +1,7 @@
 import { offSince } from "../../catalog/charts/traps.ts";
 import { normalizeKey } from "../../catalog/configuration.ts";
 import { productOf } from "../../catalog/products.ts";
+import { findUnsafeLogStore } from "../../catalog/stores/woodpecker-log.ts";
 import { get } from "../../read/node.ts";
 import { storeOf } from "../../read/view.ts";
 import { defineFileRule, message } from "../rule.ts";
@@ -79,11 +80,18 @@ export const unusedStore = defineFileRule({
       const old = node === undefined && name !== product ? get(view.root, product) : undefined;
       // If the values never mention this store, point at the section that chose the other one.
       const choice = node === undefined ? get(view.root, store.product) : undefined;
+      const turnOff = `\`${name}.enabled: false\`, as long as it has never stored data for this cluster.`;
+      // `unsafe-woodpecker-store` advises to use this very queue.
+      const isSaferQueue =
+        store.kind === "queue" && view.mode === "distributed" && findUnsafeLogStore(view.stores);
       report(old ? "newer" : "unused", {
         at: old?.keyAt ?? choice?.keyAt ?? at,
         component: product,
         params: { name, used, since: offSince[product] ?? "" },
-        help: `Set \`${name}.enabled: false\`, as long as it has never stored data for this cluster.`,
+        help: isSaferQueue
+          ? `Switch to ${name}, because Woodpecker can lose rows on this object store (see ` +
+            `\`milvusc explain unsafe-woodpecker-store\`). Only if you keep Woodpecker, set ${turnOff}`
+          : `Set ${turnOff}`,
       });
     }
   },

@@ -6,7 +6,9 @@ import { isStore } from "../versions/image-changes.ts";
 
 const moving = ["latest", "stable", "edge", "nightly", "dev", "main", "master", "release"];
 
-const pinRunning = "Pin the image to the tag of the release that is running now.";
+const pinRunning =
+  "Pin the image to the tag of the release that is running now. Milvus and the data stores log it when they " +
+  "start. If nothing is running yet, use the tag that milvusc generates for your Milvus version.";
 
 export const unpinnedImage = defineRule({
   code: "unpinned-image",

@@ -50,7 +50,8 @@ export function adviseStorage(
 
   const reason =
     queueChanges.length > 0
-      ? " This also replaces Woodpecker, which would lose rows on an object store with several replicas."
+      ? " This also replaces Woodpecker, Milvus's built-in message queue, which would lose rows on an object " +
+        "store with several replicas."
       : "";
   return {
     ...advising`Before the cluster first starts, use ${edit}.${reason} Or use \`external\` data stores.`,

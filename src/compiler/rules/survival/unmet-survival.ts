@@ -220,7 +220,13 @@ function adviseRoles(
   const note = addsCopies
     ? ` Fewer in-memory replicas may be enough if you first specify ${dataSize}`
     : "";
-  const advice = advising`${writing(statements)}${note}`;
+  const addsTarget = statements.some(
+    ([first, second]) => first?.[1] === "{ }" && second === undefined,
+  );
+  const reason = addsTarget
+    ? " The empty `target` block says that the cluster is meant for Kubernetes."
+    : "";
+  const advice = advising`${writing(statements)}${reason}${note}`;
   const forces = statements
     .flat()
     .some(([key]) => key === "copies" || key === groupKeys.override || key === groupKeys.load);

@@ -1,4 +1,5 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
 import { groupKeys, nameInGroup } from "../../catalog/milvus/groups.ts";
 import { loadedCopies } from "../../catalog/sizing/copies.ts";
 import type { Deployment } from "../../model/schema.ts";
@@ -31,21 +32,27 @@ export const unloadableReplicas = defineRule({
     const values = keyValuesOf(deployment);
     if (!values.has(key)) return;
     const copies = loadedCopies(values);
-    const few = holdersOf(deployment, copies).filter(({ count, needed }) => count < needed);
+    const holders = holdersOf(deployment, copies);
+    const few = holders.filter(({ count, needed }) => count < needed);
     if (few.length === 0) return;
     const enough = few
       .map(({ role, needed, group }) => inGroup(group, `${role} x${needed}`))
       .join("; ");
     const at = keyPath(context, key);
     const mark = ["components", "mixcoord", "resourceGroup"] as const;
+    const words = context.written(at);
+    const setting = words && textOfSpan(words).startsWith("copies") ? " in `copies`" : "";
+    const streaming = holders.find(({ role }) => role === "streamingnode");
+    const note =
+      streaming && !few.includes(streaming) ? " There are already enough streaming nodes." : "";
     report("few", {
-      at: context.written(at) === undefined && context.written(mark) ? mark : at,
+      at: words === undefined && context.written(mark) ? mark : at,
       params: {
         copies,
         nodes: listed(few.map(({ role, group, count }) => `${nameInGroup(role, group)} x${count}`)),
       },
       ...(deployment.mode === "distributed" &&
-        advising`Use ${toWrite(enough)}, or lower the number of in-memory replicas.`),
+        advising`Use ${toWrite(enough)}, or lower the number of in-memory replicas${setting}.${note}`),
     });
   },
   yaml: {

@@ -13,7 +13,7 @@ import { hasFeature, lineName } from "../../../compiler/catalog/version.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { findCutOffServices, findLostAddresses } from "../addresses.ts";
+import { findCutOffServices, findLostAddresses, findRenamedService } from "../addresses.ts";
 import { optionalParts } from "../chart/pods.ts";
 import { type ComponentChange, changedReplicaCounts, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
@@ -33,12 +33,21 @@ export function isInterrupted(change: ComponentChange, comparison: Comparison): 
   const { before, after, replaced, isOptional } = change;
   const keepsRunning = before.some((one) => one.count > 0 && !replaced.includes(one));
   if (isOptional || keepsRunning) return false;
+  if (isRenamed(change, comparison)) return true;
   // Kubernetes replaces the pods with the update strategy of the new files, not of the old ones.
   return replaced.some((old) => {
     const now = after.find(({ name }) => name === old.name) ?? old;
     const wasTooSmall = old.partOf !== undefined && !old.isRolling;
     return wasTooSmall || !now.isRolling || !canOverlap(old, now, comparison.after);
   });
+}
+
+/** Helm deletes a renamed Deployment without waiting for the pods of the new one. */
+function isRenamed({ replaced }: ComponentChange, comparison: Comparison): boolean {
+  return (
+    replaced.some(({ product }) => product === "milvus") &&
+    findRenamedService(comparison) !== undefined
+  );
 }
 
 /**
@@ -100,8 +109,11 @@ const replacedTogether = defineChange({
       .filter((one) => one.after.length > 0 && isInterrupted(one, comparison))
       .map((one) => ({
         ...describeReplacement(one),
-        ...standbyAdvice(one, comparison.after),
+        ...(!isRenamed(one, comparison) && standbyAdvice(one, comparison.after)),
         ...seaweedUpdateReason(one),
+        ...(isRenamed(one, comparison) && {
+          why: "Helm will replace the Deployments with renamed ones, so requests will fail until those are ready.",
+        }),
       })),
 });
 
@@ -197,11 +209,18 @@ const movedAddress = defineChange({
     before: "standalone < milvus 2.6.27 >",
     after: "standalone < milvus 2.6.27; expose client 19531 >",
   },
-  find({ before, after, isOtherInstallation }) {
+  find(comparison) {
+    const { before, after, isOtherInstallation } = comparison;
     if (isOtherInstallation) return [];
 
     const causes = [["publications", ""]] as const;
+    const renamed = findRenamedService(comparison);
     return [
+      ...(renamed ? [renamed] : []).map(({ from, to }) => ({
+        subjects: topic(`Service ${from}`),
+        message: `the Service that clients connect to will be renamed from "${from}" to "${to}"`,
+        causes,
+      })),
       ...findLostAddresses(before, after).map((address) => ({
         subjects: topic(address),
         message: `Milvus will no longer be reachable ${describeAddress(address)}`,

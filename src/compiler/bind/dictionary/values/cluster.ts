@@ -1,7 +1,9 @@
 /** The values for goals, sizes, placement and targets. */
 import type { ValueRow } from "./row.ts";
 
-const oneLoss = "This plans for the loss of one out of three. If you have five, add `of 5`.";
+function describeLoss(unit: string): string {
+  return `This plans for the loss of one of three ${unit}s. If you have five, write \`survive ${unit} of 5\`.`;
+}
 
 const oneClusterEach =
   "Give each environment its own cluster, as in `cluster dev standalone extends base < … >`, and put the " +
@@ -12,13 +14,13 @@ export const clusterRows: readonly ValueRow[] = [
     words: "survive",
     when: /\b(?:azs?|zones?|racks?|dc|data-?cent\w+)\b/,
     write: "survive zone",
-    note: oneLoss,
+    note: `A rack or data center counts as a zone if its nodes have their own zone label. ${describeLoss("zone")}`,
   },
   {
     words: "survive",
     when: /\b(?:hosts?|servers?|vms?|disks?)\b|(?:\d|one|two) (?:node|machine)|node[ -](?:fail|loss)/,
     write: "survive host",
-    note: oneLoss,
+    note: describeLoss("host"),
   },
   { words: "survive", when: /\b(?:pod|container|crash|restart)/, write: "survive process" },
   {
