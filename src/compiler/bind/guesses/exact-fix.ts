@@ -28,7 +28,10 @@ export function withExactFix(
   const isRepeated = siblings.some(
     ({ name }) => name.text === head && name.span.start !== span.start && !statement.endsWith("}"),
   );
+  // `port 19531` may mean the port that Milvus listens on, and not one to publish.
+  const isAmbiguous = head === "expose" && /^port\b/.test(textOfSpan(span));
   const isExact =
+    !isAmbiguous &&
     hasLineOfItsOwn &&
     !isRepeated &&
     isWholeHelp(error.help ?? "", statement) &&
