@@ -66,8 +66,16 @@ test("build returns files in folders for clusters and targets, or nothing but er
   const text = "cluster a standalone < milvus 2.6.27 >\ncluster b standalone < milvus 2.6.27 >";
   const paths = async (options: Parameters<typeof build>[1]) =>
     (await build([{ name: "a.mvs", text }], options)).files.map(({ path }) => path);
-  expect(await paths({ targets: ["compose"], cluster: "a" })).toEqual(["compose.yaml"]);
-  expect(await paths({ targets: ["compose"] })).toEqual(["a/compose.yaml", "b/compose.yaml"]);
+  expect(await paths({ targets: ["compose"], cluster: "a" })).toEqual([
+    "compose.yaml",
+    "data-check.yaml",
+  ]);
+  expect(await paths({ targets: ["compose"] })).toEqual([
+    "a/compose.yaml",
+    "a/data-check.yaml",
+    "b/compose.yaml",
+    "b/data-check.yaml",
+  ]);
   const both = await paths({ targets: ["compose", "helm"], cluster: "b" });
   expect(both).toContain("compose/compose.yaml");
   expect(both).toContain("helm/values.yaml");

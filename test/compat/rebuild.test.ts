@@ -132,7 +132,13 @@ test.each(ofLastRelease)(
     const fixed = createMemoryHost({ files: { ...files, [source]: built.files[source] } });
     const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
-    expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
+    const isNew = (path: string): boolean =>
+      !(path in files) && /(?:data-check\.yaml|install-milvus\.txt|\.gitattributes)$/.test(path);
+    expect(
+      Object.keys(built.files)
+        .filter((path) => !isNew(path))
+        .sort(),
+    ).toEqual(Object.keys(files).sort());
     expect(undisturbedStores(files[source], storesIn(built.files, target, out))).toEqual(
       undisturbedStores(files[source], storesIn(files, target, out)),
     );

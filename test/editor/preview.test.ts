@@ -94,6 +94,7 @@ test("files are those of one cluster and target", async () => {
     "values.yaml",
     "network-policies.yaml",
     "start-script.yaml",
+    "install-milvus.txt",
   ]);
   const wrong = await ask(text.replace("minio(4)", "rustfs"), (one) =>
     filesFor(one, "large", "helm"),

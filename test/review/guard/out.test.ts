@@ -339,7 +339,7 @@ describe("a cluster that the program no longer has", () => {
     const second = await run("build", rest, files);
     expect(second).toMatchObject({ exit: 0, files: { ...files, "cluster.mvs": rest } });
     expect(second.errors).toMatch(
-      /--project-name old down.*DELETE.*deploy\/old\/e.*\nrm deploy\/old\/compose.yaml\n/s,
+      /--project-name old down.*DELETE.*deploy\/old\/e.*\nrm \S+ deploy\/old\/compose.yaml deploy\/old\/data-check.yaml\n/s,
     );
     expect((await run("build --check", rest, files)).exit).toBe(1);
   });
@@ -349,7 +349,7 @@ describe("a cluster that the program no longer has", () => {
     const renamed = dev("dev", "; project old");
     const forced = await run("build --target compose --out dev", renamed, files);
     const { errors } = await run("build", renamed, forced.files);
-    expect(errors).toContain("rm deploy/old/compose.yaml");
+    expect(errors).toMatch(/^rm .*deploy\/old\/compose.yaml/m);
     expect(errors).not.toContain("docker");
   });
 

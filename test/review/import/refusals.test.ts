@@ -58,7 +58,7 @@ test("with --script, those commands are a file and not in the report", async () 
   expect(ran.exit).toBe(1);
   expect(ran.errors).toContain("sh copy.sh");
   expect(ran.errors).not.toContain("set -e");
-  expect(Object.keys(ran.files)).toEqual(["copy.sh", ...Object.keys(files)]);
+  expect(ran.files).toEqual({ ...files, "copy.sh": expect.any(String) });
   expect(ran.files["copy.sh"]).toContain(" cp milvus:/var/lib/milvus ./copied-data");
 });
 

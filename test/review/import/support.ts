@@ -61,7 +61,7 @@ export function expectRendered(name: string, text: string) {
   expect(text).toBe(readFileSync(path, "utf8"));
 }
 
-/** Imports values or a resource, and builds the program. That must give one file, which needs no patch. */
+/** Imports values or a resource, and builds the program. That must give one YAML file, which needs no patch. */
 export async function adopted(files: Record<string, string>, ...flags: string[]) {
   const ran = await milvusc(["import", Object.keys(files)[0] ?? "", ...flags], { files });
   if (ran.exit !== 0) return { report: ran.errors };
@@ -69,7 +69,7 @@ export async function adopted(files: Record<string, string>, ...flags: string[])
   const built = await milvusc(["build", "cluster.mvs"], { files: sources });
   expect(built.exit, built.errors).toBe(0);
   const since = (earlier) => Object.entries(built.files).filter(([name]) => !(name in earlier));
-  const [[, emitted], ...further] = since(sources);
+  const [[, emitted], ...further] = since(sources).filter(([name]) => !name.endsWith(".txt"));
   expect(further).toEqual([]);
   expect(emitted).not.toMatch(/milvusc:patch|patch deployment/);
   return {

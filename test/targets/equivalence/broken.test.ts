@@ -22,10 +22,12 @@ const deployed = one;
 
 /** The files of the target after `change`. */
 function broken(target: Target, change: Break): readonly OutputFile[] {
-  const files = emitted(deployed, target).map(({ path, text }) => ({
-    path,
-    documents: parseAllDocuments(text, { merge: true }).map((document) => document.toJS()),
-  }));
+  const files = emitted(deployed, target)
+    .filter(({ path }) => !path.endsWith(".txt"))
+    .map(({ path, text }) => ({
+      path,
+      documents: parseAllDocuments(text, { merge: true }).map((document) => document.toJS()),
+    }));
   change(files.flatMap(({ documents }) => documents));
   return files.map(({ path, documents }) => ({
     path,

@@ -38,7 +38,7 @@ describe("output", () => {
     expect(all.every(({ metadata }) => metadata.namespace === "vectors")).toBe(true);
   });
   test("a folder has one file for each object, and lists them", () => {
-    const [main, ...files] = emit(large, "files");
+    const [main, ...files] = emit(large, "files").filter(({ path }) => path.endsWith(".yaml"));
     expect(main?.path).toBe("kustomization.yaml");
     expect(parse(main?.text ?? "")[0].resources).toEqual(files.map(({ path }) => path));
     expect(files[0]?.path).toBe("namespace-vectors.yaml");

@@ -1,16 +1,18 @@
 /** `values`, `set`, `defaults chart`, `omit` and `passwords`, through the API. */
+
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { inlineValues } from "../../../src/compiler/model/value-keys.ts";
 import { build } from "../../../src/index.ts";
 import { described } from "../../support/compile.ts";
+import { withSteps } from "../../support/printed.ts";
 
 async function built(statements, own, settings = "defaults chart", target = "helm") {
   const text = `cluster p distributed < milvus 2.6.27; target ${target} { values "own.yaml"; ${settings} }; ${statements} >`;
   const options = { files: { "own.yaml": own }, targets: [target] };
   const { files, diagnostics } = await build([{ name: "p.mvs", text }], options);
   const errors = described({ diagnostics: diagnostics.filter((one) => one.severity === "error") });
-  const output = files[0]?.text ?? "";
+  const output = withSteps(files);
   return {
     files,
     output,

@@ -52,7 +52,7 @@ function backupIdentityPins(cluster: MigratedCluster): readonly Pin[] {
 }
 
 function schedulerPins(cluster: MigratedCluster): readonly Pin[] {
-  // The crontab line is in a comment of the earlier files.
+  // Up to 0.19, the crontab line was in the header of compose.yaml.
   const cronLine = new RegExp(RegExp.escape(backupScheduleOf(cluster.deployment)));
   if (errorsOf(unscheduledBackup, cluster).length === 0 || !earlierFilesMatch(cluster, cronLine))
     return [];
