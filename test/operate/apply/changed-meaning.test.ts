@@ -55,7 +55,7 @@ function forgetRelease({ docker, kubernetes }: World, release?: string): void {
   const strip = (text: string): string => JSON.stringify({ ...JSON.parse(text), release });
 
   for (const labels of docker.volumes.values())
-    if (labels["milvusc.content"]) labels["milvusc.content"] = strip(labels["milvusc.content"]);
+    if (labels["milvusc.record"]) labels["milvusc.content"] = strip(labels["milvusc.content"]);
   const record = kubernetes.objects.get("ConfigMap milvusc-record-shop");
   if (record) record.data.record = strip(record.data.record);
 }
