@@ -98,7 +98,7 @@ test("a failed change ends with the way back", async () => {
   ]);
 
   expect(exit).toBe(1);
-  expect(errors.trimEnd().split("\n").at(-1)).toMatch(/cluster\.mvs.*milvusc apply/);
+  expect(errors.trimEnd().split("\n").at(-1)).toContain("`milvusc apply --revision 1`");
   expect(JSON.parse((await world.status(["--format=json"])).output).lastApply.isFinished).toBe(
     false,
   );

@@ -72,7 +72,7 @@ function readState({ docker, kubernetes }: World) {
   return {
     open: [volumes.filter((volume) => !parts.includes(volume)), maps.map(({ data }) => data)],
     packed:
-      parts.map(([, labels]) => labels["milvusc.content"]).join("") ||
+      parts.map(([, labels]) => labels["milvusc.archive"]).join("") ||
       kubernetes.objects.get("Secret milvusc-revisions-shop")?.data.revisions,
   };
 }

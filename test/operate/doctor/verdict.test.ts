@@ -92,7 +92,7 @@ async function endApply(text: string, isUnchanged: boolean) {
   let time = 0;
   const session = {
     host,
-    request: { selection: [] },
+    request: { selection: [], allowed: [] },
     report: {},
     built: { files: [], folder: "deploy", resolved },
     planned: { request: { sources: { listClusterFiles: () => [] } } },

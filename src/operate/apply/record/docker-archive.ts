@@ -9,7 +9,7 @@ const partLength = 24_000;
 const [ownerLabel, partsLabel, contentLabel] = [
   "milvusc.revisions",
   "milvusc.parts",
-  "milvusc.content",
+  "milvusc.archive",
 ] as const;
 
 interface Part {
