@@ -55,7 +55,7 @@ import {
   planWorkload,
   type SizedWorkload,
   sizedProduct,
-  withLocalObjects,
+  withStandaloneDisk,
 } from "./sizes.ts";
 import { standbyPrefix, withStandby, wordsOfRole } from "./standby.ts";
 import { withStopTimeout } from "./stop-timeout.ts";
@@ -280,7 +280,7 @@ function planAll(
       context,
       component,
       settings,
-      withLocalObjects(context, role.sized, workload, clusterContext.objects.product),
+      withStandaloneDisk(context, role.sized, workload, clusterContext.objects.product),
       maxCount === undefined ? defaultRoleSizes(name) : autoscaledRoleSizes(name),
     ),
   }));

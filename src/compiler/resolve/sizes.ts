@@ -16,7 +16,12 @@ import type { DefaultSizes, Footprint, Product, Sized, Sizes } from "../catalog/
 import { findRepository, imageOfRelease } from "../catalog/images.ts";
 import type { KeyValues } from "../catalog/keys/values.ts";
 import { loadedCopies, loadGroupsIn } from "../catalog/sizing/copies.ts";
-import { type Demand, demandOf, type WrittenSize } from "../catalog/sizing/derive.ts";
+import {
+  type Demand,
+  demandOf,
+  leastDiskForFiles,
+  type WrittenSize,
+} from "../catalog/sizing/derive.ts";
 import { estimateStore, leastDiskOf, withLeastDisk } from "../catalog/sizing/disks.ts";
 import { storeFootprintOf } from "../catalog/sizing/footprint.ts";
 import { standaloneDiskBytes } from "../catalog/sizing/roles.ts";
@@ -74,16 +79,21 @@ export function sizedProduct(
   );
 }
 
-/** Returns the size of a role. With `storage local`, the disk of a standalone instance also holds the objects. */
-export function withLocalObjects(
+/** Returns the size of a role. A standalone's disk holds its local files, and with `storage local`, the objects. */
+export function withStandaloneDisk(
   context: DeployContext,
   size: Sized | undefined,
   planned: SizedWorkload | undefined,
   objects: Product,
 ): DerivedSize {
-  if (planned === undefined || size === undefined || objects.name !== "local") return size;
+  if (planned === undefined || size === undefined || context.mode !== "standalone") return size;
+  const { workloads } = planned;
   const usualBytes = leavesDisksToChart(context) ? undefined : standaloneDiskBytes;
-  return withLeastDisk(size, usualBytes, leastDiskOf(planned.workloads, objects, 1));
+  const diskBytes = size.diskBytes ?? usualBytes;
+  const forFiles = diskBytes === undefined ? 0 : leastDiskForFiles(workloads, diskBytes);
+  const sized = forFiles > 0 ? { ...size, diskBytes: forFiles } : size;
+  if (objects.name !== "local") return sized;
+  return withLeastDisk(sized, usualBytes, leastDiskOf(workloads, objects, 1));
 }
 
 /** With `defaults chart`, a disk that the sizing tool doesn't cover has the chart's size, not that of milvusc. */

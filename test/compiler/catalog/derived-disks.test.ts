@@ -87,6 +87,13 @@ test.each([
     "storage local, rocksmq",
     "standalone { disk 50Gi }",
   ],
+  [
+    "k8s",
+    "standalone",
+    "vectors 10M; dim 1536; index ivf_sq8",
+    "storage minio { disk 900Gi }",
+    "standalone { disk 50Gi }",
+  ],
 ])(
   "an update stops once on %s (%s, %s), and --fix keeps the disk",
   async (target, mode, data, stores, oldDisk) => {

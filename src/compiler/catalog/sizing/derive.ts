@@ -147,15 +147,23 @@ function sizeStandalone({ workloads, load, buildBytes }: Demand, toolSize: RoleS
   return { ...tool, memoryBytes, because };
 }
 
-/**
- * A standalone's disk is a claim with data, so no release of Milvus or milvusc, and no key, may change it. It can hold
- * all local files only for data that the tool cannot describe. Otherwise `workload-exceeds-disk` asks for more.
- */
+/** A standalone's disk is a claim with data, so no release of Milvus, and no key, may change this size. */
+function localFilesOf(workloads: readonly Workload[]): number {
+  const version = quantizedAutoindexSince;
+  return loadOf(workloads, version, keyValues(version, new Map())).largestDiskBytes;
+}
+
+/** Returns the disk that a standalone needs for its local files, or 0 if they fit into `diskBytes`. */
+export function leastDiskForFiles(workloads: readonly Workload[], diskBytes: number): number {
+  const bytes = localFilesOf(workloads);
+  return bytes > diskBytes * loaderLimits.disk ? diskFor(bytes) : 0;
+}
+
+/** Sizes the disk for data that the tool cannot describe. */
 function withClaim(size: RoleSize, workloads: readonly Workload[]): RoleSize {
   if (workloads.every(isKnownToTool)) return size;
 
-  const version = quantizedAutoindexSince;
-  const { largestDiskBytes: diskBytes } = loadOf(workloads, version, keyValues(version, new Map()));
+  const diskBytes = localFilesOf(workloads);
   const isEnough = diskFor(diskBytes) <= (size.diskBytes ?? standaloneDiskBytes);
   return isEnough ? size : { ...size, diskBytes: diskFor(diskBytes) };
 }
