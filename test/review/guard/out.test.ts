@@ -71,7 +71,10 @@ describe("a plain build", () => {
       [
         0,
         "cluster.mvs",
+        "deploy/dev/.gitattributes",
         "deploy/dev/compose.yaml",
+        "deploy/dev/data-check.yaml",
+        "deploy/prod/install-milvus.txt",
         "deploy/prod/network-policies.yaml",
         "deploy/prod/values.yaml",
       ]
@@ -213,7 +216,7 @@ describe("a changed `out`", () => {
         mkdir -p ops && mv objects ops &&
         mkdir -p ops/dev &&
         cp -p deploy/.env ops/dev/.env &&
-        mv deploy/compose.yaml ops/dev &&
+        mv deploy/.gitattributes deploy/compose.yaml deploy/data-check.yaml ops/dev &&
         (cd ops/dev && docker compose up -d --wait) &&
         milvusc build cluster.mvs
 
