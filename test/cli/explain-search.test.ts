@@ -60,7 +60,7 @@ describe("a word that is no name", () => {
     ["scale", "scaling"],
     ["increase memory", "scaling"],
     ["renew certificate", "tls"],
-    ["unlock", "state"],
+    ["unlock", "teams"],
     ["change port", "connecting"],
     ["rotate secret", "passwords"],
     ["subnet", "compose-networks"],

@@ -139,7 +139,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
 describe("a wrong command line exits with 2", () => {
   const two = `${one}cluster b standalone < milvus 2.5.27; storage rocksmq, etcd, minio >\n`;
   test.each([
-    ["no version", one, ["--target", "compose"], "--to X.Y.Z"],
+    ["no version", one, ["--target", "compose"], "Add --to with a full version"],
     ["half a version", one, ["--to", "2.6", "--target", "compose"], `--to ${newest26}`],
     ["a moving version", one, ["--to", "latest"], '"latest"'],
     [

@@ -60,7 +60,7 @@ test.each([
   ).toBe(isOpen);
 });
 
-test("the open ports of a deployment share one block, and stay apart in JSON", async () => {
+test("each kind of open port has one block, and all stay apart in JSON", async () => {
   const standalone = "ports: [19530:19530, 9091:9091]";
   const files = {
     "a/compose.yaml": yamlOf({ standalone, etcd: "ports: [2379:2379]" }),
@@ -68,8 +68,9 @@ test("the open ports of a deployment share one block, and stay apart in JSON", a
   };
   const blocks = (await report(files)).split("\n\n").slice(0, -1);
   expect(blocks.map((block) => block.match(/(?<=^warning\[)[\w-]+/gm))).toEqual([
-    ["exposed-store", "missing-authorization", "exposed-metrics"],
-    ["missing-authorization", "exposed-metrics"],
+    ["exposed-store"],
+    ["missing-authorization"],
+    ["exposed-metrics"],
   ]);
 
   const { output } = await milvusc(["check", ".", "--format", "json"], { files });
@@ -98,6 +99,6 @@ test.each([
 
 test("a folder names each unread key, and shows one about logins in full", async () => {
   const text = await report({ "db.yaml": values("mode: a", "shards: 2", "authorization: true") });
-  expect(text).toMatch(/"mode" \(db.yaml:\d+ and db.yaml:\d+; [a-z ]+ "shards"\)/);
+  expect(text).toMatch(/read "mode"\n.*= also: db.yaml:3:1, "shards"/s);
   expect(text).toContain("│ authorization: true");
 });
