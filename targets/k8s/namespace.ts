@@ -51,8 +51,8 @@ export function namespaceObjects(layout: Layout): readonly KubernetesObject[] {
 }
 
 /** Only `dedicated` says that nothing else runs in the namespace. A name such as `prod` is often taken. */
-function restrictionNotes(layout: Layout): readonly string[] {
-  if (isDedicated(layout)) return [];
+export function restrictionNotes(layout: Layout): readonly string[] {
+  if (isDedicated(layout) || isShared(layout)) return [];
 
   const { namespace } = layout;
   return [

@@ -29,7 +29,7 @@ import { createLimits } from "../../src/compiler/emit/support.ts";
 import type { Form, Target } from "../../src/compiler/emit/target.ts";
 import { type Resolved, waitPath } from "../../src/compiler/model/origins.ts";
 import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { listSteps, listStreamSteps, namespaceObjects } from "./namespace.ts";
+import { listSteps, listStreamSteps, namespaceObjects, restrictionNotes } from "./namespace.ts";
 import { policyPrefix, reachOf } from "./network.ts";
 import { objects } from "./objects.ts";
 import { clientServices, planServices } from "./service.ts";
@@ -103,6 +103,7 @@ function setupOf(layout: Layout, form: Form): Setup {
     steps: form === "stream" ? listStreamSteps(layout) : listSteps(layout),
     waits: [`rollout status ${workload}`],
     remarks: certificateLines(layout, clientServices(layout)),
+    caution: restrictionNotes(layout),
     service: clientServices(layout)[0] ?? "",
     table: reachOf(layout),
   };

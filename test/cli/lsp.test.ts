@@ -227,7 +227,11 @@ describe("milvusc lsp", () => {
     const asked = { textDocument, theme: "dark" };
     expect(await ask("milvusc/preview", asked)).toMatchObject({
       ...shown,
-      ...{ cluster: "a", target: "compose", files: [{ path: "compose.yaml" }] },
+      ...{
+        cluster: "a",
+        target: "compose",
+        files: [{ path: "compose.yaml" }, { path: "data-check.yaml" }],
+      },
     });
     expect(await ask("milvusc/preview", { ...asked, cluster: "b" })).toMatchObject({
       ...shown,

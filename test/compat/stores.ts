@@ -46,13 +46,13 @@ function kubernetesStores(objects) {
     });
 }
 
-/** A subchart gets its own section and `global`. The header's command names its release, namespace and version. */
+/** A subchart gets its own section and `global`. The header names its release, namespace and version. */
 function helmStores(documents, text) {
   const values = documents.find(({ kind, nameReference }) => !kind && !nameReference);
-  const command =
-    /helm (?:--kube-context \S+ )?upgrade --install \S+ \S+ --version \S+ --namespace \S+/.exec(
-      text,
-    )[0];
+  // The headers of the first releases have only the command.
+  const [, ...command] =
+    /milvusc:place release=(\S+) namespace=(\S+) chart=(\S+)/.exec(text) ??
+    /upgrade --install (\S+) (?=.* --namespace (\S+))\S+ --version (\S+)/.exec(text);
   // MinIO's chart gives these only to the PVC of a single server, which is an object of its own.
   delete values.minio?.persistence?.annotations;
   // The strategy of a Deployment is no part of its pods.

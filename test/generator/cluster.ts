@@ -255,6 +255,8 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
         : []),
       // A random cluster meets no goal. test/compiler/survival draws those that do.
       ...(choice.isUnchecked ? [entry("survive", "off")] : []),
+      // `tuning small` gives each platform its own health checks. test/cli/init.test.ts compares them.
+      ...(choice.isUnchecked ? [entry("tuning", "off")] : []),
       ...(choice.off && isOff ? [entry(choice.off, "off")] : []),
       ...Object.values(chosen).map((dependency) => dependency.entry),
       ...console,

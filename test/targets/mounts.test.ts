@@ -12,7 +12,7 @@ async function built(body: string, target: string, mode = "standalone") {
   const documents = texts.flatMap((text) =>
     parseAllDocuments(text, { merge: true }).map((one) => one.toJS()),
   );
-  return { ...ran, text: texts.join(""), documents };
+  return { ...ran, text: texts.join("") + (ran.files["o/install-milvus.txt"] ?? ""), documents };
 }
 
 const both = `mount "/milvus/dicts" { from "dicts"; configmap dicts }

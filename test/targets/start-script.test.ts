@@ -54,7 +54,7 @@ test("the wrapper runs the check before Milvus, and Milvus also starts without i
 
 describe.each(["helm", "operator"])("%s", (target) => {
   test("the volume is optional, and the printed commands apply its ConfigMap first", async () => {
-    const { main, values, configMap } = await build(target, rocksmq);
+    const { files, values, configMap } = await build(target, rocksmq);
     const { volumes } = values.spec?.components.standalone ?? values;
     const { sources } = volumes.find(({ name }) => name === "start-script").projected;
 
@@ -62,7 +62,9 @@ describe.each(["helm", "operator"])("%s", (target) => {
       { configMap: { name: configMap.metadata.name, optional: true } },
       { configMap: { name: "data-check-afresh", optional: true } },
     ]);
-    expect(main).toMatch(/create namespace a.*apply -f start-script\.yaml.*# Start:/s);
+    expect(files["out/install-milvus.txt"]).toMatch(
+      /create namespace a.*apply -f start-script\.yaml.*\nStart:/s,
+    );
     expect(JSON.stringify(configMap.data)).not.toContain("${");
   });
 

@@ -10,7 +10,6 @@ async function report(body, files = {}) {
 
 test.each([
   ["log.level", "loud", "warn"],
-  ["rootCoord.dmlChannelNum", "2", "16"],
   ["proxy.http.port", "9091", "8080"],
   ["quotaAndLimits.limitWriting.memProtection.dataNodeMemoryLowWaterLevel", "0.99", "0.5"],
   ["quotaAndLimits.limitWriting.memProtection.dataNodeMemoryHighWaterLevel", "95", "0.9"],

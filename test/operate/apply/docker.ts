@@ -173,9 +173,11 @@ export class Docker {
     const file = parse(fill(text), { merge: true });
     for (const [name, { extends: link, ...own }] of Object.entries(file.services)) {
       if (link === undefined) continue;
-      const base = parse(fill(this.world.read(posix.relative("/work", this.folder), link.file)), {
-        merge: true,
-      }).services[link.service];
+      // An application's project has the generated files in deploy/.
+      const extended =
+        this.world.read(posix.relative("/work", this.folder), link.file) ??
+        this.world.read("deploy", link.file);
+      const base = parse(fill(extended), { merge: true }).services[link.service];
       file.services[name] = { ...base, ...own };
       if (base.environment)
         file.services[name].environment = { ...base.environment, ...own.environment };

@@ -48,10 +48,11 @@ test(".gitattributes names our scripts, and goes with the last one", async () =>
   expect(both.files[".gitattributes"]).toMatch(
     /^#.*\n\/data-check.sh text eol=lf\n\/backup.sh text eol=lf\n$/,
   );
-  const one = await build('backup { to "./backups" }', both.files);
+  const inline = "target compose { data-check-script inline }";
+  const one = await build(`backup { to "./backups" }; ${inline}`, both.files);
   expect(one.files[".gitattributes"]).toMatch(/^#.*\n\/backup.sh text eol=lf\n$/);
-  expect((await build("", one.files)).files[".gitattributes"]).toBeUndefined();
-  expect((await build("")).files[".gitattributes"]).toBeUndefined();
+  expect((await build(inline, one.files)).files[".gitattributes"]).toBeUndefined();
+  expect((await build(inline)).files[".gitattributes"]).toBeUndefined();
 });
 
 test("a folder without .gitattributes is up to date", async () => {

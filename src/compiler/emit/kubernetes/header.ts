@@ -19,6 +19,8 @@ export interface Setup {
   readonly waits: readonly string[];
   /** Further lines on the installation. */
   readonly remarks: readonly string[];
+  /** What the user must know before the first start, even with `milvusc apply`. The steps say it too. */
+  readonly caution?: readonly string[];
   /** The Service that applications connect to. */
   readonly service: string;
   /** What `kubectl get` shows the state with, if not the pods. */

@@ -25,6 +25,7 @@ export function kubernetesSteps(written: Written, layout: Layout, setup: Setup):
     const hasOtherWay = steps.some(({ label, isManual }) => label === "Start" && !isManual);
     return [
       ...manual,
+      ...printLabelled("Note:", (isFirst && setup.caution) || []),
       `Run:      ${written.applyCommand}`,
       ...connect,
       ...(hasOtherWay ? [`By hand:  see ${file}`] : []),
@@ -38,9 +39,11 @@ export function kubernetesSteps(written: Written, layout: Layout, setup: Setup):
 }
 
 function printConnect(layout: Layout, setup: Setup): readonly string[] {
-  return connectLines(layout, setup).map(
-    (line, index) => (index === 0 ? "Connect:" : "").padEnd(wideLabel) + line,
-  );
+  return printLabelled("Connect:", connectLines(layout, setup));
+}
+
+function printLabelled(label: string, lines: readonly string[]): readonly string[] {
+  return lines.map((line, index) => (index === 0 ? label : "").padEnd(wideLabel) + line);
 }
 
 /** `apply` does not run, so the user also creates the Secrets that it would generate. */
