@@ -165,6 +165,7 @@ function writes() {
         shift
       done
       request="\${words[*]} $config"
+      [[ $request != *probe* || $request == *::127.0.0.?:* ]] || echo "a probe may reach any member" >&2
       if [[ $request == *::127.0.0.2:* ]]; then ${script}; fi
       $real --connect-to ::127.0.0.1: --config <(echo "$config") "\${words[@]}"`,
     );

@@ -127,10 +127,23 @@ put_mark() { s3 PUT "$prefix"milvusc-mark "" "$1" && [[ $answer == *'HTTP 200' ]
 
 # For about 15 seconds after its start, this store can pass its health checks and still refuse writes.
 # A Milvus that starts then may stay unable to write, although it reports itself healthy.
-accepts_writes() {
-  probe="$prefix"milvusc-probe-$(random)
-  s3 PUT "$probe" "" probe || return
-  s3 DELETE "$probe" || true
+require_writes() {
+  has_bucket || s3 PUT "" # Milvus would create it next.
+#if store-members
+  # Milvus may connect to any member that is up. A member that lacks drives would delete only a part of
+  # another member's probe, so each deletes its own.
+  addresses=$(member_addresses)
+  for member in $addresses; do
+    if ask --noproxy '*' --connect-to "::$member:" "$address/minio/health/live"; then probe_writes; fi
+  done
+  member=
+  [ -z "$addresses" ] || return
+#end
+  probe_writes
+}
+probe_writes() {
+  s3 PUT "$prefix"milvusc-probe-"$HOSTNAME" "" probe || waiting_for "the object store to accept writes"
+  s3 DELETE "$prefix"milvusc-probe-"$HOSTNAME"
 }
 #if store-members
 member_addresses() {
@@ -143,18 +156,6 @@ member_addresses() {
   getent ahosts "$members" | awk '$2 == "STREAM" { print $1 ~ /:/ ? "[" $1 "]" : $1 }'
 }
 #end
-require_writes() {
-  has_bucket || s3 PUT "" # Milvus would create it next.
-  accepts_writes || waiting_for "the object store to accept writes"
-#if store-members
-  # Milvus may connect to any member that is up.
-  for member in $(member_addresses); do
-    ask --noproxy '*' --connect-to "::$member:" "$address/minio/health/live" || continue
-    accepts_writes || waiting_for "the object store to accept writes"
-  done
-  member=
-#end
-}
 #end
 #end
 #if local
