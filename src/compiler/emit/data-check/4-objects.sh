@@ -151,7 +151,7 @@ member_addresses() {
   members=$host
 #end
 #if k8s
-  members=$(echo "$host" | sed 's/^[^.]*/&@headless@/')
+  members=$(printf %s "$host" | sed 's/^[^.]*/&@headless@/')
 #end
   getent ahosts "$members" | awk '$2 == "STREAM" { print $1 ~ /:/ ? "[" $1 "]" : $1 }'
 }
