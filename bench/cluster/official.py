@@ -19,12 +19,12 @@ from rounds import Figures, compare, create_parser
 AIMS = {
     "insert, 1 client, ms": 0.25,
     "insert, 16 clients, ms": 1,
-    "first start, s": 1.2,
+    "first start, s": 1,
     "later start, s": 1.1,
     "up --wait, s": 0.15,
     "restart, s": 0.45,
     "down and start, s": 0.7,
-    "idle CPU, s a minute": 1,
+    "idle CPU, s a minute": 0.9,
 }
 SETTLING_SECONDS = 10
 
