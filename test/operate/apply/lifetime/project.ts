@@ -74,7 +74,7 @@ class Engine extends Docker {
   }
 
   /** As `build` says, the container of a renamed service goes first. */
-  up(input: string): void {
+  startFile(input: string): void {
     const { services } = parse(input);
     for (const server of this.#servers)
       if (!services[server.Config.Labels["com.docker.compose.service"]]) this.remove(server);
@@ -151,7 +151,7 @@ export class Project extends Checkout implements Site {
 
   async plain(command: PlainCommand, commit: number): Promise<void> {
     const engine = this.#engine;
-    if (command === "up" || command === "undo") engine.up(this.commits[commit][composeFile]);
+    if (command === "up" || command === "undo") engine.startFile(this.commits[commit][composeFile]);
     else if (command === "stop") engine.stop();
     else engine.containers = [];
 
@@ -164,7 +164,7 @@ export class Project extends Checkout implements Site {
 
   async restore(): Promise<void> {
     const engine = this.#engine;
-    engine.up(this.world.read(".", composeFile));
+    engine.startFile(this.world.read(".", composeFile));
     engine.stop();
     engine.stores.set(engine.milvus.volume, this.#backup);
     for (const labels of engine.volumes.values())
@@ -217,7 +217,7 @@ export class Project extends Checkout implements Site {
 
     // A run that changes nothing writes the record.
     engine.containers = [];
-    engine.up(text);
+    engine.startFile(text);
     return (await this.milvusc("apply")).outcome;
   }
 
