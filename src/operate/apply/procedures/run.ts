@@ -69,16 +69,13 @@ async function explainEnd(
     const { lock } = await reader.readState();
     if (!lock?.procedure.isUnfinished || !lock.isOver) return;
 
-    const name = lock.job.startsWith("move")
-      ? "migration"
-      : procedure.name === "rollback"
-        ? "rollback"
-        : "upgrade";
     const { launch } = request;
     // The step that has failed may have been out of order. On Kubernetes, the lock names the one that goes on.
     const { finish = "" } = lock.procedure;
     const isStep =
       launch && cluster.cluster.kind === "namespace" && finish.startsWith(launch.script);
+    const goesBack = isStep ? / (?:rollback|cancel)$/.test(finish) : procedure.name === "rollback";
+    const name = lock.job.startsWith("move") ? "migration" : goesBack ? "rollback" : "upgrade";
     const again = launch ? `: ${isStep ? finish : commandOf(launch)}` : " the same command again.";
     const lines = [
       error instanceof Unsuited
