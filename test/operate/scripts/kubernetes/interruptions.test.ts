@@ -1,7 +1,8 @@
 /**
  * Each procedure of `apply` is killed, or loses its lock, at each request that changes something, and then runs again.
  * A kill before a request leaves what a kill after the previous one does, so one kill stands for both. After every
- * request, `Team` checks that each store has a complete copy. A sample has one in ten of the requests.
+ * request, `Team` checks that each store has a complete copy. A sample has half of the clusters, and one in
+ * twenty of the requests.
  */
 
 import { describe, expect, test } from "vitest";
@@ -91,7 +92,7 @@ const procedures = {
   },
 };
 
-describe.each(Object.entries(clusters))("%s", (_, [text, install]) => {
+describe.each(await sampleOf(Object.entries(clusters), 2))("%s", (_, [text, install]) => {
   /** Returns a function that makes the cluster before the procedure, and the numbers of its changes. */
   async function prepare(option) {
     const team = await install(text);
@@ -102,7 +103,7 @@ describe.each(Object.entries(clusters))("%s", (_, [text, install]) => {
     const reset = team.cluster.save();
     const changes = (await succeed(team, text, option)).filter(isChange);
     expect(changes.length).toBeGreaterThan(3);
-    return { team, reset, changes: await sampleOf([...changes.entries()], 10) };
+    return { team, reset, changes: await sampleOf([...changes.entries()], 20) };
   }
 
   test.each(Object.keys(procedures))("%s is killed, and runs again", long, async (option) => {

@@ -58,6 +58,10 @@ const makers = {
   NetworkPolicy: () => ({ spec: {} }),
 };
 
+/** The doctor, which ends each procedure, would report such a pod as a data check that never finishes. */
+const isTakenForTask = (kind, name) =>
+  /^(?:Deployment|StatefulSet)$/.test(kind) && name.startsWith("data-check");
+
 /**
  * Foreign objects of each kind, with names that begin or end like those in the cluster. For each of our sets of labels,
  * one object of each kind has all of them. The others have a part.
@@ -76,12 +80,17 @@ export function foreignObjects(cluster) {
     .constantFrom(...labelSets)
     .chain((labels) => fc.subarray(Object.entries(labels)).map(Object.fromEntries));
   const objectOf = (kind, anyLabels) =>
-    fc.tuple(nearName, anyLabels).map(([name, labels]) => ({
-      apiVersion: "v1",
-      kind,
-      ...makers[kind](name, labels),
-      metadata: { name, labels },
-    }));
+    fc
+      .tuple(
+        nearName.filter((name) => !isTakenForTask(kind, name)),
+        anyLabels,
+      )
+      .map(([name, labels]) => ({
+        apiVersion: "v1",
+        kind,
+        ...makers[kind](name, labels),
+        metadata: { name, labels },
+      }));
 
   return fc.tuple(
     ...Object.keys(makers).flatMap((kind) => [

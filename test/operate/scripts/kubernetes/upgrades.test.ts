@@ -145,3 +145,26 @@ test("an upgrade starts a role again that scales by itself", long, async () => {
   );
   expect(team.cluster.get("deployment/querynode").spec.replicas).toBe(2);
 });
+
+test.each(["persistentvolumeclaim", "volumesnapshot"])(
+  "a %s that has lost its record is neither deleted nor taken for a cancelled copy",
+  long,
+  async (kind) => {
+    const team = await Team.with();
+    const { cluster } = team;
+    if (kind === "volumesnapshot")
+      cluster.create({ kind: "VolumeSnapshotClass", metadata: { name: "c" }, driver: "disk" });
+    const edited = await team.clone(program().replace("2.6.26", "2.6.27"), program());
+    await team.run(
+      edited,
+      "milvusc apply --yes --upgrade copy",
+      at(/^apply -k/, "killed afterwards"),
+    );
+    cluster.pvc("data-etcd-0").rows = "a newer format";
+    cluster.delete("configmap/milvusc-upgrade-a-2-6-26");
+
+    await team.fail(await team.clone(program()), "milvusc apply --yes --rollback");
+    expect(cluster.get(`${kind}/data-etcd-0-2-6-26`).rows).toBe("etcd rows");
+    expect(cluster.get("pod/standalone-0").spec.containers[0].image).toContain("2.6.27");
+  },
+);

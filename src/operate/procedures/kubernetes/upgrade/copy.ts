@@ -23,6 +23,7 @@ import {
   readDisk,
   requireReplaceable,
   saveClaim,
+  selectCopies,
   stateKey,
 } from "../spares.ts";
 import {
@@ -48,6 +49,7 @@ import {
   type CopiedClaim,
   type CopyRecord,
   deleteRecord,
+  nameRecord,
   readRecord,
   recordCopy,
   recordState,
@@ -59,6 +61,7 @@ import {
   deleteTrialSnapshots,
   findSnapshot,
   findSnapshotObstacle,
+  listSnapshots,
   saveSnapshot,
 } from "./snapshots.ts";
 
@@ -289,11 +292,14 @@ export function cancelStages(site: Site, task: UpgradeTask): readonly Stage[] {
     if (record.state === "restored" && isUnfinished(site))
       throw new Failure("a rollback is unfinished", ["Finish it first."]);
 
+    const isUnrecorded = record.generation === undefined && isUnfinished(site);
+    if (isUnrecorded) await refuseLostRecord(site, task);
+
     if (isUnfinished(site)) await noteUnfinished(site, { ...stopping, verb: "cancel" });
     site.notes.hasTrials = true;
     await deleteTrials(site, task);
     // Without a record, `--delete-copy` wouldn't find the parts of the copy that are complete.
-    if (record.generation === undefined && isUnfinished(site)) {
+    if (isUnrecorded) {
       await deleteSpares(site, "verified");
       await deleteSnapshotsOf(site, matchClaims(task.running));
     }
@@ -308,4 +314,30 @@ export function cancelStages(site: Site, task: UpgradeTask): readonly Stage[] {
     await finishUpgrade(site);
   };
   return [{ name: "start Milvus", run }];
+}
+
+/** A copy is only kept once its record exists, and the new version starts right after that. */
+async function refuseLostRecord(site: Site, { running }: UpgradeTask): Promise<void> {
+  const { namespace } = site;
+  const copies = [
+    ...(await namespace.list("persistentvolumeclaims", selectCopies(site))),
+    ...(await listSnapshots(site)),
+  ];
+  const end = `-${site.suffix}`;
+  const kept = copies
+    .map(({ metadata }) => metadata)
+    .filter(({ name, annotations }) => annotations?.[stateKey] === "kept" && name.endsWith(end))
+    .filter(({ name }) => matchClaims(running)(name.slice(0, -end.length)));
+  if (kept.length === 0) return;
+
+  const unlock = namespace.kubectl("delete", "configmap", `milvusc-lock-${namespace.instance}`);
+  throw new Failure(
+    `can't cancel, because ConfigMap ${nameRecord(site)} is missing, and the new version may have changed the data`,
+    [
+      `The data from before the upgrade is still in ${listed(kept.map(({ name }) => name))}.`,
+      "To roll back, restore that ConfigMap from a backup of the namespace, and run this command again.",
+      "To stay on the new version, delete the lock and run `milvusc apply --upgrade in-place`:",
+      `  ${namespace.advice(unlock)}`,
+    ],
+  );
 }
