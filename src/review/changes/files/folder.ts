@@ -210,11 +210,12 @@ async function replacedBy(
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => withName(here, name)) : [];
   const found = files.every(isDataCheck) ? hidden.slice(0, 1) : files;
   if (found.length === 0) return [];
-  // A deleted data-check.yaml had only scripts, which place no data. So the new ones can stand in for it.
+  // A deleted or emptied data-check.yaml had only scripts, which place no data. So the new ones can stand in for it.
   const extending = found.find(
     (file) => stampOf(file) && file.text.includes(`file: ${checkServicesName}`),
   );
-  const lacksCheck = extending && withName(here, checkServicesName).length === 0;
+  const lacksCheck =
+    extending && withName(here, checkServicesName).every(({ text }) => text.trim() === "");
   const standIns = lacksCheck ? [await scriptsFor(extending, output)] : [];
   const snapshot = { ...snapshotOf(found, entry, baseFolder), files: [...found, ...standIns] };
   // A file without a stamp may be too short to show its format, so it is read in the format of its replacement. An

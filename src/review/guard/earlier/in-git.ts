@@ -6,6 +6,7 @@
 import { type History, index, type Revision } from "../../../base/host/git-history.ts";
 import { type Files, type Host, HostError } from "../../../base/host/host.ts";
 import { pathWord } from "../../../base/text/shell.ts";
+import { stepsFileName } from "../../../compiler/emit/artifact.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { isYamlName } from "../../repository/files/folders.ts";
 import { filesInMemory } from "../../repository/files/memory.ts";
@@ -32,7 +33,9 @@ export type TextsByName = ReadonlyMap<string, string>;
 
 /** Whether milvusc may have written a file of this name, or Compose reads it beside the emitted files. */
 function isDeploymentFile(name: string): boolean {
-  return isYamlName(name) || /^\.env(?:\.example)?$|\.(?:sh|py)$/.test(name);
+  return (
+    isYamlName(name) || name === stepsFileName || /^\.env(?:\.example)?$|\.(?:sh|py)$/.test(name)
+  );
 }
 
 export function filesInGit(
