@@ -84,12 +84,24 @@ function folderOf(path: string): string {
 /** A script's rollback appends this line to the main file. It's invalid YAML, so nobody applies half-restored data. */
 export const rollbackMarker = "The rollback is unfinished. Run it again.\n";
 
+/** Earlier releases have worded it differently. */
+const markerLines = /^The .* is unfinished\. Run it again\.\r?\n/gm;
+
+/** The host behind each `read` that hides the line. */
+const unhidden = new WeakMap<Host["read"], Host>();
+
+export function hasRollbackMarker(host: Host, path: string): boolean {
+  const reading = (unhidden.get(host.read) ?? host).read(path);
+  return reading.kind === "text" && reading.text.search(markerLines) !== -1;
+}
+
 /** Returns a host that reads the generated files without that line, so that the rollback can be finished. */
 export function hideRollbackMarker(host: Host): Host {
   const read: Host["read"] = (path, mostBytes) => {
     const reading = host.read(path, mostBytes);
     if (reading.kind !== "text" || !path.endsWith(".yaml")) return reading;
-    return { ...reading, text: reading.text.replaceAll(rollbackMarker, "") };
+    return { ...reading, text: reading.text.replace(markerLines, "") };
   };
+  unhidden.set(read, host);
   return extendHost(host, { read });
 }

@@ -8,6 +8,7 @@
  *     state        `copied`, `changed VERSION`, `restoring` or `restored`. A restored copy is used up
  */
 
+import { hasRollbackMarker } from "../../apply/procedures/launch.ts";
 import { askHelper, copyLocation, eraseLocation, fingerprintOf, isFolder } from "./locations.ts";
 import type { Site } from "./site.ts";
 
@@ -67,7 +68,8 @@ export class CopyVolume {
 
   /** milvusc 0.7 kept the state in the checkout. */
   #readFromCheckout(): string {
-    const { built } = this.#site.run.session;
+    const { built, host } = this.#site.run.session;
+    if (hasRollbackMarker(host, host.paths.join(built.folder, "compose.yaml"))) return "restoring";
     return built.read(`.milvus-${this.#version}/state`)?.text.trim() || "changed";
   }
 

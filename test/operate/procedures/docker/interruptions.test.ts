@@ -1,6 +1,6 @@
 /**
  * A kill, another fault or a second run at each call that changes something. No start may lack a row, and the same
- * command must then end with a running Milvus. A sample tries some of the calls, and `RUNS=1` tries all.
+ * command must then end with a running Milvus. A sample tries one call per test, and `RUNS=1` tries all.
  */
 import { afterAll, describe, expect, test } from "vitest";
 import { drawFrom, isSample, patience } from "../../../generator/runs.ts";
@@ -73,11 +73,14 @@ const procedures = {
 const changingCall =
   /^docker (?:create|rm|stop|volume (?:create|rm)|run .*:\/to |run .*--entrypoint=sh|compose (?!.*--dry-run).*\b(?:up|exec|down|run --rm) ?)/s;
 
-describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) => {
+describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows]) => {
+  const testMore = test.skipIf(
+    isSample && !["an upgrade", "a rollback", "a migration"].includes(name),
+  );
   let start: Server | undefined;
   let count = 0;
 
-  async function atEachCall(share, interrupt) {
+  async function atEachCall(interrupt) {
     if (start === undefined) {
       start = await prepare();
       const server = start.copy();
@@ -85,7 +88,7 @@ describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) =>
       count = server.calls.filter((call) => changingCall.test(call)).length;
     }
     const numbers = Array.from({ length: count }, (_, index) => index);
-    for (const number of await drawFrom(numbers, isSample ? share : 1)) {
+    for (const number of await drawFrom(numbers, isSample ? 0.5 / count : 1)) {
       const server = start.copy();
       let seen = 0;
       await interrupt(
@@ -106,7 +109,7 @@ describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) =>
   }
 
   test("is killed", patience, () =>
-    atEachCall(0.1, async (server, pattern, number) => {
+    atEachCall(async (server, pattern, number) => {
       await server.runWith(command, pattern, "killed");
       // Somebody starts the old containers, unless the data is half restored.
       if (number % 2 === 1 && /move|--upgrade/.test(command) && !command.endsWith("back"))
@@ -114,14 +117,12 @@ describe.each(Object.entries(procedures))("%s", (_, [prepare, command, rows]) =>
     }),
   );
 
-  test("loses its lock to a second run", patience, () =>
-    atEachCall(0.05, (server, pattern) =>
-      server.runWith(command, pattern, () => server.run(command)),
-    ),
+  testMore("loses its lock to a second run", patience, () =>
+    atEachCall((server, pattern) => server.runWith(command, pattern, () => server.run(command))),
   );
 
-  test("fails, and says whether Milvus runs", patience, () =>
-    atEachCall(0.05, async (server, pattern, number) => {
+  testMore("fails, and says whether Milvus runs", patience, () =>
+    atEachCall(async (server, pattern, number) => {
       const { exit, said } = await server.runWith(
         command,
         pattern,

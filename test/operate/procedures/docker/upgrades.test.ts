@@ -227,6 +227,11 @@ test("an upgrade that 0.7 began keeps its copy, and is rolled back", async () =>
   for (const name of ["state", "listings", "fingerprint", "files.tar"])
     rmSync(server.docker.pathOf("a-2.5.27", name));
   await failStep(server, "copy");
+
+  // Only this line shows that its rollback has begun.
+  const main = "deploy/compose.yaml";
+  server.host.writeFile(main, `${server.file(main)}The way back is unfinished. Run it again.\n`);
+  expect(await failStep(server, "upgrade")).toContain("a rollback is unfinished");
   await runSteps(server, "rollback");
   expect(rowsOf(server)).toBe("55");
 });
