@@ -24,6 +24,8 @@ export function describeOmitted(words: readonly string[]): string {
   return `This suggestion omits ${listed(words.map((word) => `\`${word}\``))} from what you wrote.`;
 }
 
+export const atTopLevel = "At the top level of the cluster";
+
 export function adviceFor(answer: Answer, question: Question): Translation {
   const notes = new Set(answer.notes);
   const complete = withRootPassword(answer.paths, question);
@@ -52,10 +54,7 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   const rest = [`\`${statement}\`.`, ...notes].join(" ");
   if (shared === question.around.length)
     return { help: `Use ${rest}`, advises: [statement], inPlace: statement };
-  const block =
-    shared === 0
-      ? "At the top level of the cluster"
-      : `Directly inside \`${paths[0]?.[shared - 1]}\``;
+  const block = shared === 0 ? atTopLevel : `Directly inside \`${paths[0]?.[shared - 1]}\``;
   return { help: `${block}, use ${rest}`, advises: [statement] };
 }
 

@@ -3,6 +3,7 @@ import { safeFix, tentative, using } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { roleNames } from "../../catalog/products.ts";
+import { atTopLevel } from "../dictionary/advice.ts";
 import { headText, plainWord, type StatementContext } from "../dictionary/question.ts";
 import { partialAnswerNote } from "./answers.ts";
 import type { Attempt } from "./report.ts";
@@ -46,9 +47,8 @@ export function withExactFix(
 
 /** The statement goes in place of the guess, and no note offers other code or says that something is missing. */
 function isWholeHelp(help: string, statement: string): boolean {
-  const start = `Use \`${statement}\`.`;
-  const notes = help.slice(start.length);
-  return help.startsWith(start) && !notes.includes("`") && !notes.includes(partialAnswerNote);
+  const words = help.replace(`\`${statement}\`.`, "");
+  return !["`", atTopLevel, partialAnswerNote].some((text) => words.includes(text));
 }
 
 /** A new `target` block would change which files are built. */
