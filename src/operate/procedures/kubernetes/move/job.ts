@@ -39,7 +39,9 @@ export class NamespaceMove implements Job {
     requireSameContext(site);
     if (this.#isFromCompose()) await requireNamespace(site);
 
-    const finish = `run \`${run.script ?? run.command}\` in a checkout with this change: ${this.#describeChange()}`;
+    // The next run only looks for a killed run's process if this text starts with `milvusc apply`.
+    const command = run.script === undefined ? run.command : `run \`${run.script}\``;
+    const finish = `${command} in a checkout with this change: ${this.#describeChange()}`;
     await lock.take({ name: "move", finish });
     if (!lock.isResumed) await refuseUnlockedMove(site);
     await noteClaims(site);
