@@ -12,7 +12,7 @@ const page = readFileSync(
   new URL("../../../docs/existing/hooks-and-ci.md", import.meta.url),
   "utf8",
 );
-const commands = /```sh\n(.*?)\n```/s
+const commands = /```sh\n(milvusc .*?)\n```/s
   .exec(page)[1]
   .split("\n")
   .map((line) => line.replace(/ +#.*/, "").replace("origin/main", "HEAD").split(" ").slice(1));
