@@ -118,7 +118,7 @@ const spellings = [
 
 test("each command is tried, or reads no secret", () => {
   const tried = [...programCommands, ...validProgramCommands].map(([name]) => name);
-  const triedBelow = ["import", "doctor", "apply", "status", "logs", "stop", "destroy"];
+  const triedBelow = ["import", "doctor", "apply", "status", "history", "logs", "stop", "destroy"];
   // test/cli/lsp.test.ts has the language server.
   expect(Object.keys(commands).filter((name) => ![...tried, ...triedBelow].includes(name))).toEqual(
     ["init", "lsp", "completion"],
@@ -273,6 +273,8 @@ test.each(targets)("each place in the plans for %s", async (target) => {
   const inspections = [
     await world.status(),
     await world.status(["--format", "json"]),
+    await world.history(),
+    await world.history(["--format", "json"]),
     await world.logs(),
     await world.stop(["--dry-run"]),
   ];
