@@ -216,7 +216,7 @@ test("a program that moves with its output leaves relative folders behind", asyn
   mkdirSync(join(cwd, "infra"));
   git("mv", "c.mvs", "infra");
   expect(await diff("infra/c.mvs")).toMatch(/^0 Cluster "a" \(Compose\): nothing changes/);
-  git("mv", "compose.yaml", "infra");
+  git("mv", "compose.yaml", "data-check.yaml", "infra");
   for (const file of ["infra/c.mvs", "infra/compose.yaml"])
     expect(await diff(file)).toMatch(/^1 .*data at risk:?\n+[^\n]*"\.\/v\/etcd"/s);
 });
