@@ -492,6 +492,7 @@ describe("a first installation that never started", () => {
     [
       "the proxy was created again",
       (world) => {
+        world.pass(600);
         world.kubernetes.objects.get("Deployment shop-milvus-proxy").metadata.creationTimestamp =
           world.now();
       },

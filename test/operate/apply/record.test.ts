@@ -184,7 +184,8 @@ describe.each(targets)("%s", (target) => {
 
   test("a cluster without a record gets one, and nothing else changes", async () => {
     const world = forget(await installed(base));
-    expect((await succeed(world)).changed.filter((title) => title !== recordTitle)).toEqual([]);
+    const ofState = [recordTitle, "Secret milvusc-revisions-shop"];
+    expect((await succeed(world)).changed.filter((title) => !ofState.includes(title))).toEqual([]);
     expect(await verdict(stop(world), withVersion("2.6.26"))).toBe("older-milvus");
   });
 

@@ -43,7 +43,7 @@ test("a move waits until the program has the hotfix of the release", long, async
 
   const refused = await team.fail(await team.move(after, before), "sh move.sh");
   expect(refused.output).toMatch(
-    /minio.secretKey .*\n.*standalone.resources.limits.memory .*9Gi.*4Gi/,
+    /minio.secretKey: .*standalone.resources.limits.memory: 9Gi -> 4Gi/s,
   );
   expect(refused.output).not.toContain("a-new-password");
   expect(team.cluster.stopped.size).toBe(0);
@@ -55,7 +55,9 @@ test("a move waits until the program has the hotfix of the release", long, async
     rows: "minio rows",
     spec: { storageClassName: "fast" },
   });
-  expect(calls.find((call) => /^create.*name: a-minio\n/s.test(call))).toContain("--field-manager");
+  expect(
+    calls.find((call) => /^create(?!.*--dry-run).*"metadata":\{"name":"a-minio"/s.test(call)),
+  ).toContain("--field-manager");
 });
 
 test("a release that cannot be read is not a missing one", long, async () => {
