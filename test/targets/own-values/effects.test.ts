@@ -63,6 +63,11 @@ const lostKeys = [
     /\.(?:additionalCommand|RETENTION_SCRIPT|MINIO_FS_OSYNC)$|kafka\.(?:inCluster\.values\.)?command$/,
     "syncing and the longer retention after a stop are opinions",
   ],
+  [
+    /standalone <.*workload \{.*(?:type|raw-data) «/,
+    /\.persistentVolumeClaim\.(?:size|spec\.resources\.requests\.storage)$/,
+    "a disk that the sizing tool doesn't cover keeps the chart's size",
+  ],
   [/«sync off/, /\.MINIO_FS_OSYNC$/, "`defaults chart` only syncs with `sync on`"],
   [
     /«heal off|minio\(4\) \{ «image/,
