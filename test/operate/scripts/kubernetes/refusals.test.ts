@@ -93,8 +93,6 @@ test("a running backup", long, async () => {
     program(setting, `etcd, minio; ${backup}`),
   );
   const team = await Team.with(before);
-  const data = { accesskey: "YQ==", secretkey: "Yg==" };
-  team.cluster.create({ kind: "Secret", metadata: { name: "d" }, data });
   team.cluster.get("cronjob/backup").status = { active: [{ name: "backup-1" }] };
   expect(await expectRefusal(team, await team.move(after, before))).toContain(
     "delete job backup-1",
