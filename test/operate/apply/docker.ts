@@ -116,7 +116,7 @@ export class Docker {
     if (words.includes("version")) return "2.40.0";
     if (words.includes("logs")) return "";
 
-    const { services } = this.load(input ?? this.world.read(cwd, "compose.yaml"), variables);
+    const { services } = this.load(input ?? this.world.read(cwd, "compose.yaml"), variables, cwd);
     const started = Object.entries(services).filter(([, { profiles }]) => !profiles);
     if (words.includes("config"))
       return started.map(([name, service]) => `${name} ${hashOf(service)}\n`).join("");
@@ -158,7 +158,7 @@ export class Docker {
     );
   }
 
-  load(text, variables) {
+  load(text, variables, cwd = "deploy") {
     const values =
       parse(
         (this.world.read(posix.relative("/work", this.folder), ".env") ?? "").replace(
@@ -176,6 +176,7 @@ export class Docker {
       // An application's project has the generated files in deploy/.
       const extended =
         this.world.read(posix.relative("/work", this.folder), link.file) ??
+        this.world.read(cwd, link.file) ??
         this.world.read("deploy", link.file);
       const base = parse(fill(extended), { merge: true }).services[link.service];
       file.services[name] = { ...base, ...own };

@@ -4,6 +4,7 @@
  */
 
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
+import { oneLine } from "../../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isLasting } from "../../read/cluster/disks.ts";
 import { isWithin, mountOf, placeOf } from "../../read/paths.ts";
@@ -162,7 +163,8 @@ function remedyFor(
   if (!server.isInstalled) {
     const isInMilvusFolder = store.placement === "inside" && path.startsWith("/var/lib/milvus/");
     const others = server.mounts.filter((one) => one.path.startsWith("/") && mayHoldData(one));
-    const wrong = others.length === 1 ? ` (its only volume is now at ${others[0]?.path})` : "";
+    const wrong =
+      others.length === 1 ? ` (its only volume is now at ${oneLine(others[0]?.path ?? "")})` : "";
     return `mount a volume at ${isInMilvusFolder ? "/var/lib/milvus" : path} in \`${field}\`${wrong}`;
   }
 
