@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { drawFrom } from "../../generator/runs.ts";
-import { program, targets, World } from "./world.ts";
+import { addStore, program, targets, World } from "./world.ts";
 
 const panic = "panic: invalid schedule task policy";
 const log = ["starting", panic, ...Array(4000).fill("\tmain.go:1 +0x1")];
@@ -282,6 +282,7 @@ test.each(["compose", "k8s", "helm"])(
         files,
       ]);
       expect(historyOf(world).at(-1), said).toMatch(/succeeded$/);
+      if (target === "helm") addStore(world, "minio", "shop");
       expect((await world.status()).output).toContain("is running");
     }
   },

@@ -4,7 +4,7 @@ import { showStatus } from "../../../src/cli/apply/status.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { status } from "../../../src/cli/commands/status.ts";
 import { answer } from "./refusals/example.ts";
-import { onKubernetes, program, targets, World } from "./world.ts";
+import { addStore, onKubernetes, program, targets, World } from "./world.ts";
 
 async function install(target, statements = "", options = {}) {
   const world = new World(program(target, statements, options));
@@ -19,18 +19,6 @@ async function readStatus(world) {
   expect({ exit, errors }).toEqual({ exit: 0, errors: "" });
   expect([world.changed, world.host.files(), world.state()]).toEqual([[], files, state]);
   return JSON.parse(output);
-}
-
-/** The chart and the operator in memory do not install every store. */
-function addStore(world, store, release, command = []) {
-  const labels = { "app.kubernetes.io/instance": release };
-  const spec = { containers: [{ name: store, image: `example/${store}:1`, command }] };
-  world.kubernetes.put({
-    kind: "StatefulSet",
-    metadata: { name: ["shop", store, ...command.slice(1)].join("-"), labels },
-    spec: { template: { metadata: { labels }, spec } },
-  });
-  world.pass(1);
 }
 
 const logCalls = (world) => world.calls.filter((call) => / logs /.test(call));

@@ -211,3 +211,20 @@ export class World {
     };
   }
 }
+
+/** The chart and the operator in memory do not install every store. */
+export function addStore(
+  world: World,
+  store: string,
+  release: string,
+  command: string[] = [],
+): void {
+  const labels = { "app.kubernetes.io/instance": release };
+  const spec = { containers: [{ name: store, image: `example/${store}:1`, command }] };
+  world.kubernetes.put({
+    kind: "StatefulSet",
+    metadata: { name: ["shop", store, ...command.slice(1)].join("-"), labels },
+    spec: { template: { metadata: { labels }, spec } },
+  });
+  world.pass(1);
+}
