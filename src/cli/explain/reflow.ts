@@ -15,7 +15,7 @@ export function reflow(text: string, style: Pick<PrettyStyle, "columns">): strin
   if (columns === undefined) return text;
 
   return text.replace(fenceOrParagraph, (block) => {
-    const isCode = block.trimStart().startsWith("```") || /[│┌]/.test(block);
+    const isCode = block.trimStart().startsWith("```") || /[\u2502\u250c]/.test(block);
     const fits = block.split("\n").every((line) => line.length <= columns);
     return isCode || fits ? block : wrapLine(block.replace(/\n *(?:> )?/g, " "), style);
   });
