@@ -41,7 +41,7 @@ export class Checkout {
   /** Makes it a clone that has no emitted files. */
   forgetOutput() {
     for (const name of readdirSync("deploy"))
-      if (/\.(?:yaml|sh|py|example)$/.test(name)) rmSync(join("deploy", name));
+      if (/\.(?:yaml|sh|py|txt|example)$/.test(name)) rmSync(join("deploy", name));
   }
 
   milvusc(...words) {

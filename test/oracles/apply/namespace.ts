@@ -1,11 +1,13 @@
 /** A namespace on an API server without controllers. No pod runs: `reconcile` declares each workload ready. */
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
 import { run } from "../support.ts";
 import { valueFor } from "./secret-values.ts";
 import { foreignKey, listForeignObjects, teamLabel } from "./unfriendly.ts";
 
+const stepsFile = "deploy/install-milvus.txt";
+const mainFiles = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" };
 const copyPrefix = "copy-of-";
 
 export class TestNamespace {
@@ -31,7 +33,10 @@ export class TestNamespace {
 
   /** The commands beside the main file, as a user would paste them. */
   listPlainCommands() {
-    const steps = readFileSync("deploy/install-milvus.txt", "utf8");
+    // Up to 0.19, they were comments at the top of the main file.
+    const steps = existsSync(stepsFile)
+      ? readFileSync(stepsFile, "utf8")
+      : readFileSync(`deploy/${mainFiles[this.target]}`, "utf8").replace(/^# /gm, "");
     // `provide` has created the namespace, so the only command before the start is the one for the start script.
     return steps.match(
       /(?<=^Before: )kubectl apply .*start-script.*|(?<=^(?:Start|Also|Then): +)(?:kubectl|helm) .*/gm,

@@ -196,7 +196,8 @@ async function expectDestroyed(cluster, checkout, before) {
   if (cluster.paste === undefined) return;
 
   await cluster.paste(findDataDeletions(output));
-  const isOfUser = (title) => before[title]?.isCopy || /^Secret |^ConfigMap own$/.test(title);
+  const isOfUser = (title) =>
+    before[title]?.isCopy || (isNoRecord(title) && /^Secret |^ConfigMap own$/.test(title));
   expect(await cluster.read(), output).toEqual(select(stopped, isOfUser));
   for (const title of staying.filter(isOfUser))
     expect(stopped[title].content, title).toEqual(before[title].content);
