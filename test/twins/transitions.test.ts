@@ -81,7 +81,8 @@ test("a record of 0.13 holds after its bound volume is deleted", async () => {
   for (const [name, labels] of world.docker.volumes) {
     const withoutDevices = (key, value) =>
       key === "hasDevice" || value === "/a" ? undefined : value;
-    if (name.startsWith("shop_")) world.docker.volumes.delete(name);
+    // 0.13 kept no files of revisions.
+    if (/^shop(?:_|-milvusc-revisions-)/.test(name)) world.docker.volumes.delete(name);
     else
       labels["milvusc.content"] = JSON.stringify(
         JSON.parse(labels["milvusc.content"], withoutDevices),
