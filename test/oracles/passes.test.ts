@@ -1,4 +1,6 @@
 /** Compose and a strict API server accept what has passed `check --strict`, and its ports hold in what they read. */
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { isSample, patience, runs } from "../generator/runs.ts";
@@ -12,7 +14,7 @@ import { type Output, outputsOf, programs } from "../targets/passes/programs.ts"
 import { findApiServer, newest } from "./api-server.ts";
 import { findHelms, renderRelease } from "./charts/render.ts";
 import { findCompose } from "./compose-tool.ts";
-import { run, withOracle } from "./support.ts";
+import { oracleFolder, run, withOracle } from "./support.ts";
 
 // Few of these programs pass, so a tenth of them would leave a target without any.
 const drawn = await fc.sample(programs, { ...runs(1), numRuns: 400 });
@@ -31,12 +33,17 @@ withOracle(
   ({ words: [program, ...words] }) => {
     test("addresses and networks hold in the project", patience, () => {
       for (const output of sampleFor("compose")) {
+        // compose.yaml extends the data check's file.
+        const folder = mkdtempSync(join(oracleFolder(), "passes-"));
+        const paths = output.files.map(({ path }) => join(folder, basename(path)));
+        for (const [at, { text }] of output.files.entries()) writeFileSync(paths[at], text);
+
         const input = output.files[0].text;
         const env = Object.fromEntries(
           [...input.matchAll(/\$\{(\w+):\?/g)].map(([, name]) => [name, "12345678"]),
         );
-        const args = [...words, "-f", "-", "--profile", "*", "config", "--format", "json"];
-        const { stdout, stderr } = run(program, args, { input, env });
+        const args = [...words, "-f", paths[0], "--profile", "*", "config", "--format", "json"];
+        const { stdout, stderr } = run(program, args, { env });
 
         expect(stderr, output.text).toBe("");
         expect(composeProblems(JSON.parse(stdout), output), output.text).toEqual([]);
