@@ -1,7 +1,7 @@
 /** What the commands say about a newer series of Milvus, and about pre-releases. */
 
 import { describe, expect, test } from "vitest";
-import { lines, readPrerelease } from "../../src/compiler/catalog/version.ts";
+import { lineName, lines, readPrerelease } from "../../src/compiler/catalog/version.ts";
 import { resource, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../support/command-line.ts";
 import { linesWith } from "../support/printed.ts";
@@ -45,7 +45,10 @@ describe("a newer series", () => {
         const files = { "a.mvs": program(version, `${allow} config { log.level warn }`) };
         const { exit, output } = await run(`build a.mvs --target ${target}`, files);
         expect(exit).toBe(0);
-        return output.replaceAll(version, "VERSION").replace(/.*milvusc:hash.*/g, "");
+        return output
+          .replaceAll(version, "VERSION")
+          .replace(`|| echo ${lineName(version)})`, "|| echo LINE)")
+          .replace(/.*milvusc:hash.*/g, "");
       };
       expect(await build("9.1.0")).toBe(await build(newest));
     },
