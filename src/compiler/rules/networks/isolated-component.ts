@@ -9,7 +9,7 @@ export const isolatedComponent = defineRule({
   severity: "error",
   summary: "a component needs to communicate with others, but isn't on any network",
   why: "It can't reach the other components, and they can't reach it.",
-  help: "Add it to the `members` of a network, or use `members all` to include every component.",
+  help: "Add it to the `members` of a network, or replace that list with `all` to include every component.",
   source: "`milvusc explain network`; docs.docker.com/reference/compose-file/networks",
   messages: { nowhere: message`"${"component"}" isn't on any network` },
   examples: {
