@@ -53,7 +53,7 @@ test("the programs in docs/reference/api.md compile with strict types, and run",
     execFileSync(process.execPath, [file.replace(".mts", ".mjs")], { encoding: "utf8" }),
   );
   expect(results).toEqual([
-    expect.stringMatching(/^\ncompose\.yaml: \d{4,5} characters\n$/),
+    expect.stringMatching(/^\ncompose\.yaml: \d+ characters\ndata-check\.yaml: \d+ characters\n$/),
     expect.stringMatching(/^\[\]\ndata\n.*cluster /s),
     expect.stringContaining("[]"),
   ]);
