@@ -11,8 +11,8 @@ export function placeOfSteps(form: Form): string {
 }
 
 /** Returns the header's line for a cluster that takes more than one command to start. */
-export function startLine(form: Form): string {
-  const apply = form === "files" ? "run `milvusc apply`, or " : "";
+export function startLine(form: Form, canApply = true): string {
+  const apply = form === "files" && canApply ? "run `milvusc apply`, or " : "";
   return `Start:  ${apply}follow the steps ${placeOfSteps(form)}`;
 }
 

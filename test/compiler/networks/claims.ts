@@ -46,7 +46,7 @@ export async function claimsOf({ target, files }: Sample): Promise<Claims> {
     connect: said.match(/(?<=Connect: +)\S.*/g) ?? [],
     access,
     furtherAccess,
-    isOutboundClosed: /Note: .*milvusc explain egress/.test(said),
+    isOutboundClosed: /Note: .*milvusc explain egress/.test(said + headers),
     graph: JSON.parse(drawn.output).clusters[0],
   };
 }

@@ -143,9 +143,9 @@ test.each(Object.entries(switches).filter(([name]) => !name.includes("applicatio
     const bodies = [
       ...ran.files["switch.sh"].matchAll(/^(?:switch|compare|go_back)\(\) .\n(.*?)^[)}]$/gms),
     ];
-    // An import of Helm or the operator changes nothing, so it has no way back.
+    // An import of Helm or the operator changes nothing, and only its script has the comparison.
     const hasWayBack = name.startsWith("Compose");
-    expect(printed).toHaveLength(hasWayBack ? 2 : 1);
+    expect(printed).toHaveLength(hasWayBack ? 2 : 0);
     for (const [index, block] of printed.entries()) {
       // The script has a lock of its own.
       const commands = block
@@ -156,8 +156,11 @@ test.each(Object.entries(switches).filter(([name]) => !name.includes("applicatio
         commands,
       );
     }
-    expect(ran.errors).toMatch(/created switch.sh\n$/);
-    if (hasWayBack) expect(ran.errors).toMatch(/: sh switch.sh\n.*: sh switch.sh back\n/s);
+    expect(ran.errors).toMatch(
+      hasWayBack
+        ? /: sh switch.sh\n.*: sh switch.sh back\n.*created switch.sh\n$/s
+        : /created switch.sh\n\nNext, .*\n {2}sh switch.sh\n$/,
+    );
   },
 );
 

@@ -114,8 +114,8 @@ test.each([
   const result = await ofValues(text);
   expect(JSON.stringify(result)).not.toContain("hunter2");
   expect(result.report).toContain(`values.yaml:1: ${key}\n`);
-  expect(result.report).toContain("-f search-passwords.yaml");
-  expect(result.emitted).toContain("-f ../search-passwords.yaml");
+  expect(result.report).toContain("Save this as search-passwords.yaml");
+  expect(result.created["search-helm/install-milvus.txt"]).toContain("-f ../search-passwords.yaml");
 });
 
 test("a password does not take the place of the data out of the program", async () => {

@@ -207,14 +207,16 @@ test("values of a parent chart lead to no command that changes the chart", async
   const { program, report } = await imported(files, "prod.yaml", ...installed("5.0.19"));
   expect(program).toContain("standalone <");
   expect(program).toContain("etcd(3)");
-  expect(report).toMatch(
+  expect(report).toContain("--script compare.sh");
+  const words = ["import", "values.yaml", "prod.yaml", ...installed("5.0.19"), "--script", "s.sh"];
+  expect((await milvusc(words, { files })).files["s.sh"]).toMatch(
     /helm template search \. .*\n +-f values.yaml -f prod.yaml -f search-helm/,
   );
   const built = await milvusc(["build", "a.mvs", "--target", "helm", "--out", "out"], {
     files: { "a.mvs": program },
   });
   expect(built.files["out/values.yaml"]).toContain("\nmilvus:\n  enabled: true\n");
-  expect(built.files["out/values.yaml"] + built.errors + built.output).not.toContain(
+  expect(Object.values(built.files).join() + built.errors + built.output).not.toContain(
     "helm upgrade",
   );
   const upgrade = await milvusc(

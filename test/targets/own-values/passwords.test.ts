@@ -68,7 +68,9 @@ test("with a parent, the keys stand below milvus", async () => {
 
   const beside = await run("build", login, withParent);
   expect(beside.errors).toMatch(/warning\[invalid-passwords.* "milvus"/);
-  expect(beside.files["out/values.yaml"]).toMatch(/^#.*minio\.secretKey, .* milvus\./m);
+  expect(beside.files["out/install-milvus.txt"]).toMatch(
+    /^Before: .*minio\.secretKey, .* milvus\./m,
+  );
 
   const incomplete = await run("build", "milvus: {minio: {accessKey: shop}}", withParent);
   expect(incomplete.errors).toMatch(/error\[invalid-passwords.* missing milvus.minio.secretKey/);

@@ -2,6 +2,7 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { gitOpsNames, gitOpsOf, gitOpsTitle } from "../../model/gitops.ts";
+import { hasParentChart } from "../../model/own-values.ts";
 import type { ReachTable } from "../../model/reach.ts";
 import { restoreFileName } from "../../model/schedule.ts";
 import { copyName, restoreLines } from "../drill.ts";
@@ -34,7 +35,7 @@ export function kubernetesHeader(layout: Layout, form: Form, page: string): read
   const tool = gitOpsOf(deployment, target)?.tool;
   const start =
     tool === undefined
-      ? [startLine(form)]
+      ? [startLine(form, !hasParentChart(deployment, target))]
       : [
           gitOpsTitle + tool,
           `Start:  commit and push, and ${gitOpsNames[tool]} installs this folder. What to create first is listed ` +
