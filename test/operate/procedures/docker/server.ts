@@ -65,6 +65,9 @@ export class Server extends World {
       world: copy,
       root: own,
     });
+    // The copy numbers its runs from the start again, and none of them holds an earlier run's lock.
+    for (const { Config } of copy.docker.containers)
+      if (Config.Labels["milvusc.process"]) Config.Labels["milvusc.process"] = "9999 1";
     // Times are part of a store's fingerprint, and Node.js would round them.
     spawnSync("cp", ["-a", `${this.docker.root}/.`, own]);
     return Object.assign(copy, { time: this.time, log: this.log });
