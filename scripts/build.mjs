@@ -100,7 +100,7 @@ rmSync(types, { recursive: true });
 
 /** The map is the largest file of the package, and only a crash reads it. The highest quality would slow the build. */
 function compress(file) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 6 };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
   writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file), { params }));
   rmSync(file);
 }
