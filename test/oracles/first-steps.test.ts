@@ -1,4 +1,4 @@
-/** The commands that a first `build` prints work in their order, on an API server without nodes. No pod starts. */
+/** The commands that a first `build` points to work in their order, on an API server without nodes. No pod starts. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -15,7 +15,9 @@ const examples = join(import.meta.dirname, "../../examples");
 const findServer = () => findApiServer({ ...newest, port: 16713 });
 
 /** A command that needs a pod only looks for its object, and the chart comes from a folder. */
-const preparation = `set -eo pipefail; top=$PWD; touch tls.crt tls.key ca.crt
+const preparation = `set -eo pipefail; top=$PWD
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout tls.key -out tls.crt; cp tls.crt ca.crt
+cd() { builtin cd "$1"; [ -e tls.crt ] || cp "$top"/{tls.crt,tls.key,ca.crt} .; }
 kubectl() {
   case $3 in
     rollout) command kubectl "$@" --watch=false ;;
@@ -83,15 +85,27 @@ function openCheckout() {
   return checkout;
 }
 
-/** Runs the plain commands below `Next`, and types a value for each line that a command asks for. */
+/** Returns the steps that one `Next` points to, up to those for later changes. With GitOps, they are all in `Next`. */
+function stepsOf(next: string): string {
+  const [, folder] = /By hand: +see (?:(.*)\/)?install-milvus\.txt/.exec(next) ?? [];
+  if (!next.includes("By hand:")) return next;
+
+  const text = readFileSync(join(folder ?? ".", "install-milvus.txt"), "utf8");
+  return `Next:\ncd '${folder ?? "."}'\n${text.slice(0, text.indexOf("\nChange:"))}`;
+}
+
+/** Runs the plain commands of each cluster, and types a value for each line that a command asks for. */
 function follow({ exit, errors }) {
   expect(exit, errors).toBe(0);
   const commands = errors
     .slice(errors.search(/^Next/m))
+    .split(/^(?=Next)/m)
+    .map(stepsOf)
+    .join("\n")
     .replace(/^Next.*/gm, 'cd "$top"')
     .replace(/point Argo CD at the folder (.*) \(see .*/, "kubectl apply -k $1")
     .replace(/(?:\n +\w+=<.*>)+/g, (lines) => ` <<<'${lines.replace(/<.*>/g, "a-long-value")}'`)
-    .replace(/^ +(?:[A-Z][a-z ]+: +)?/gm, "")
+    .replace(/^ *(?:[A-Z][a-z ]+: +)?/gm, "")
     .match(/^(?:cd|kubectl|helm|for) (?:.*<<<'[^']*'|.*)/gm);
   expect(commands.join("\n")).toMatch(/kubectl apply /);
 
