@@ -225,7 +225,8 @@ test("values of a parent chart lead to no command that changes the chart", async
       files: built.files,
     },
   );
-  expect(linesWith(/release search\b.*\bchart\b/, upgrade.files["u.sh"])).toMatchSnapshot();
+  // test/operate/scripts/kubernetes/neighbours.test.ts checks that its steps leave the release to its owner.
+  expect(upgrade.exit, upgrade.errors).toBe(0);
   expect(upgrade.files["u.sh"]).not.toMatch(/^[^#\n]*helm upgrade/m);
 });
 
