@@ -142,10 +142,11 @@ test("Attu gets no selector of its own, which its template would break", async (
   expect([nodeSelector, attu.nodeSelector]).toEqual([{ a: "b", c: "d" }, undefined]);
 });
 
-test("the printed build names the folder if the program lies elsewhere", async () => {
+test("the comparison names the folder if the program lies elsewhere", async () => {
   const words = ["import", "old/values.yaml", ...installed("5.0.19"), "--out", "new/a.mvs"];
-  const { errors } = await milvusc(words, { files: { "old/values.yaml": "log: {level: warn}" } });
-  expect(errors).toContain(
+  const files = { "old/values.yaml": "log: {level: warn}" };
+  expect((await milvusc(words, { files })).errors).toContain("milvusc apply new/a.mvs --dry-run\n");
+  expect((await milvusc([...words, "--script", "s.sh"], { files })).files["s.sh"]).toContain(
     "cd -- old\n  milvusc build ../new/a.mvs --target helm --out search-helm\n",
   );
 });
