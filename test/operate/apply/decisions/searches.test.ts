@@ -208,7 +208,8 @@ test("a load of five minutes is not reverted, even if it is short of memory on t
       ? withError(loadingAt(time), "exhausted-memory")
       : loadingAt(time);
   };
-  expect(await finish(doctor, { reverts: true })).toMatchObject({ outcome: "applied", time: 300 });
+  // The wait ends at the first poll after the load.
+  expect(await finish(doctor, { reverts: true })).toMatchObject({ outcome: "applied", time: 301 });
 });
 
 test("a load that has too little memory to go on is reverted", async () => {
