@@ -3,7 +3,6 @@
 import { findGuardedChanges } from "../../../review/changes/compare.ts";
 import { guardOf } from "../../../review/changes/guards.ts";
 import { isOnlyAbout } from "../../../review/changes/subject.ts";
-import { rememberedSeconds } from "../../cluster/condition.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { loadPlatform } from "../../platforms/index.ts";
@@ -35,6 +34,9 @@ export interface Prospect {
   /** What the plan says about a failure. */
   readonly note?: string;
 }
+
+/** After this long, a cluster that is down may have worked since the interrupted run, and failed for another reason. */
+const continuedSeconds = 3600;
 
 const noRevert = "If this change fails, milvusc won't revert it";
 
@@ -81,9 +83,14 @@ async function weighFallback(
   const { revisions, isReady } = history.survey;
 
   const interrupted = findInterrupted(session, history);
+  // Other files than those of the interrupted run, or of the change that it reverted, may be a repair.
+  const continued =
+    interrupted?.action === "revert"
+      ? [interrupted.fallback, revisions.at(-2)?.number]
+      : [interrupted?.number];
   const isInherited =
     interrupted !== undefined &&
-    (interrupted.action === "revert" || haveSameFiles(current, archive?.[interrupted.number]));
+    continued.some((number) => number !== undefined && haveSameFiles(current, archive?.[number]));
   if (!isInherited && !isReady) return { note: alreadyBroken };
 
   const revision = isInherited
@@ -122,7 +129,7 @@ function findInterrupted({ environment }: Session, history: History): SavedRevis
   if (last?.outcome !== "unfinished" || last.fallback === undefined) return undefined;
 
   const age = environment.machine.now() - Date.parse(last.time) / 1000;
-  return age < rememberedSeconds ? last : undefined;
+  return age < continuedSeconds ? last : undefined;
 }
 
 /** A revision whose workloads became ready is what serves now, even if its run gave up on a slow load. */
