@@ -77,7 +77,10 @@ withOracle("playground", findBrowser, (command) => {
     await page.getByText("No problems").waitFor();
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
-    const [file] = await filesOf(distributed.replace("minio(4),", "minio(6),"), "compose");
+    // Copy gives the single file that standard output has.
+    const text = distributed.replace("minio(4),", "minio(6),");
+    const options = { targets: ["compose"], form: "stream" } as const;
+    const [file] = (await build([{ name: "cluster.mvs", text }], options)).files;
     expect(await clipboard(page)).toBe(file?.text);
   }, 120_000);
 
@@ -372,13 +375,14 @@ volumes:
     expect(await page.locator("#text").textContent()).toContain("querynode x3");
   }, 120_000);
 
-  test("a laptop shows the file without scrolling, and a phone the whole picture", async () => {
+  test("a laptop shows the file without scrolling, and the page fits on a phone", async () => {
     const page = await open();
     await page.setViewportSize({ width: 1400, height: 850 });
     const services = await page.locator("#text .setting").first().boundingBox();
     expect(services.y).toBeLessThan(700);
     await page.setViewportSize({ width: 375, height: 700 });
-    const picture = await page.locator("#picture > svg").boundingBox();
+    // A wide picture scrolls inside its box, so that its text stays readable.
+    const picture = await page.locator("#picture").boundingBox();
     expect(picture.x + picture.width).toBeLessThanOrEqual(375);
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
   }, 120_000);
