@@ -4,7 +4,7 @@ import { applyChosenTheme } from "./theme.ts";
 
 const area = find("#picture");
 
-/** At this scale, the smallest labels have 11 pixels. On a phone, the picture scrolls instead of shrinking more. */
+/** At this scale, the smallest labels have 11 pixels. In less room, the picture scrolls instead of shrinking more. */
 const leastScale = 0.85;
 
 export function showPicture(

@@ -88,7 +88,7 @@ withOracle("site", findBrowser, (command) => {
   });
 
   test.for([
-    ["operate/lock.html", "operate/state.html#unlock-a-cluster"],
+    ["operate/lock.html", "operate/teams.html#unlock-a-cluster"],
     ["operate/", "contents.html#operate"],
     ["deploy/compose.html#selinux", "deploy/podman.html#selinux"],
     ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux"],
@@ -187,7 +187,7 @@ withOracle("site", findBrowser, (command) => {
       ["scale", "operate/scaling"],
       ["increase memory", "operate/scaling"],
       ["renew certificate", "configure/tls"],
-      ["unlock", "operate/state"],
+      ["unlock", "operate/teams"],
       ["change port", "operate/connecting"],
       ["exceeded-quota", "rules/exceeded-quota"],
     ])(
