@@ -200,6 +200,68 @@ test("a pod that no node takes is reverted", async () => {
   expect(historyOf(world)).toEqual(reverted);
 });
 
+const waiting = (reason: string) => ({
+  containerStatuses: [
+    { name: "minio", restartCount: 0, state: { waiting: { reason, message: reason } } },
+  ],
+});
+
+test.each([
+  ["ImagePullBackOff", waiting("ImagePullBackOff")],
+  ["CreateContainerError", waiting("CreateContainerError")],
+  [
+    "Unschedulable",
+    {
+      containerStatuses: [],
+      conditions: [
+        { type: "Ready", status: "False" },
+        { type: "PodScheduled", status: "False", reason: "Unschedulable", message: "0/1 nodes" },
+      ],
+    },
+  ],
+])("a pod that was in %s before the change doesn't cause a revert", async (_, status) => {
+  const world = await changed("k8s", better("k8s"));
+  const { kubernetes } = world;
+  const reconcile = kubernetes.reconcile.bind(kubernetes);
+  kubernetes.reconcile = () => {
+    reconcile();
+    kubernetes.objects.get("StatefulSet minio").status.readyReplicas = 0;
+    Object.assign(kubernetes.objects.get("Pod minio-0").status, {
+      phase: "Pending",
+      conditions: [{ type: "Ready", status: "False" }],
+      ...status,
+    });
+  };
+  world.pass(1);
+
+  const { exit, said } = await world.apply();
+  expect([exit, historyOf(world)], said).toEqual([1, ["1 apply succeeded", "2 apply failed"]]);
+});
+
+test("an hour after Ctrl-C, the change is no longer known to be the cause, and stays", async () => {
+  const world = await changed("compose", withMemory("compose", "5Gi"));
+  const began = world.time;
+  world.fault = () => (world.time > began + 5 ? "ctrl-c" : undefined);
+  await world.apply();
+  world.fault = () => undefined;
+  world.pass(3600);
+
+  expect((await world.apply()).exit).toBe(1);
+  expect(historyOf(world).join()).not.toContain("revert");
+});
+
+test("a repair that follows an unfinished revert is not reverted", async () => {
+  const world = await changed("compose", withMemory("compose", "5Gi"));
+  world.fault = () => (historyOf(world).at(-1) === "3 revert unfinished" ? "killed" : undefined);
+  await world.apply();
+  world.fault = () => undefined;
+  world.pass(30);
+
+  world.edit(withMemory("compose", "3Gi"));
+  const { exit, said } = await world.apply();
+  expect([exit, historyOf(world).at(-1)], said).toEqual([1, "4 apply failed"]);
+});
+
 test("a first installation that fails is left as it is", async () => {
   const world = sabotage(new World(withMemory("k8s", "5Gi")));
   const { exit, errors } = await world.apply();

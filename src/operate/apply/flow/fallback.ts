@@ -154,9 +154,13 @@ async function findObstacle(session: Session, files: RevisionFiles): Promise<str
 /** Returns whether the doctor has found that a request, a load or a container fails. */
 export function isBroken({ checks, containers, diagnostics }: Diagnosis): boolean {
   const failedLoads = ["unloaded-collection", "exhausted-memory"];
+  const failedStarts = ["unschedulable-pod", "unpullable-image", "refused-container"];
   const essential = ["health", "request", "collections"];
   return (
-    diagnostics.some(({ code, severity }) => failedLoads.includes(code) && severity === "error") ||
+    diagnostics.some(
+      ({ code, severity }) =>
+        severity === "error" && (failedLoads.includes(code) || failedStarts.includes(code)),
+    ) ||
     checks.some(({ name, outcome }) => outcome === "failed" && essential.includes(name)) ||
     containers.some(
       ({ condition, restarts }) =>
