@@ -44,6 +44,19 @@ SUBJECTS = {
 }
 
 
+def publish_proxies(namespace: Namespace) -> None:
+    """Adds a node port that leads to the same pods as the Service of the clients."""
+    services = json.loads(namespace.kubectl("get", "services", "--output=json"))["items"]
+    specs = [service["spec"] for service in services]
+    spec = {
+        "type": "NodePort",
+        "selector": next(spec["selector"] for spec in specs if any(port["port"] == 19530 for port in spec["ports"])),
+        "ports": [{"port": 19530, "nodePort": NODE_PORT}],
+    }
+    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "bench"}, "spec": spec}
+    namespace.kubectl("apply", "--filename", "-", text=json.dumps(service))
+
+
 class Installation:
     """A child of the subject's cluster. An edit replaces one of the child's `statements`, by its key."""
 
@@ -98,7 +111,8 @@ class Installation:
             prepare_images("MILVUSC_LIVE_PREPARE", self.folder / "deploy/compose.yaml")
 
     def connect(self) -> Client:
-        self.publish_proxies()
+        if self.namespace:
+            publish_proxies(self.namespace)
         return Client(self.address, self.read_password(), options={"grpc.max_reconnect_backoff_ms": 1000})
 
     def read_password(self) -> str:
@@ -106,21 +120,6 @@ class Installation:
             return ""
         secret = self.namespace.kubectl("get", "secret", "milvus-root", "--output=jsonpath={.data.password}")
         return base64.b64decode(secret).decode()
-
-    def publish_proxies(self) -> None:
-        """Adds a node port that leads to the same pods as the Service of the clients."""
-        if not self.namespace:
-            return
-
-        services = json.loads(self.namespace.kubectl("get", "services", "--output=json"))["items"]
-        specs = [service["spec"] for service in services]
-        spec = {
-            "type": "NodePort",
-            "selector": next(spec["selector"] for spec in specs if any(port["port"] == 19530 for port in spec["ports"])),
-            "ports": [{"port": 19530, "nodePort": NODE_PORT}],
-        }
-        service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "bench"}, "spec": spec}
-        self.namespace.kubectl("apply", "--filename", "-", text=json.dumps(service))
 
     def is_settled(self) -> bool:
         return not self.namespace or self.namespace.is_ready()
