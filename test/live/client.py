@@ -7,6 +7,7 @@ add     inserts one row, and flushes unless --unflushed is given
 count   searches for an old row, and prints the number of rows. It loads nothing, so the collection must still be loaded
 drop    drops the collection
 watch   searches once a second, and prints `ok` or `failed`, until standard input ends
+write   inserts a row a second until standard input ends, and prints how many were acknowledged, and how many of those are lost
 wait    only waits until Milvus answers
 login   only connects and lists the collections, without a second try
 
@@ -105,8 +106,23 @@ def watch():
             print("failed", flush=True)
 
 
+def write():
+    acknowledged = []
+    while not select.select([sys.stdin], [], [], 1)[0]:
+        key = time.time_ns()
+        try:
+            collection().insert([[key], [[0.5] * DIMENSIONS]], timeout=10)
+            acknowledged.append(key)
+            print("ok", flush=True)
+        except Exception:  # such a row may or may not have been stored
+            print("failed", flush=True)
+    patiently(collection().flush)
+    found = patiently(lambda: collection().query(f"id in {acknowledged}", consistency_level="Strong", timeout=30))
+    print(f"{len(acknowledged)} acknowledged, {len(acknowledged) - len(found)} lost")
+
+
 VERBS = {"fill": fill, "load": load, "add": add, "count": count, "drop": drop, "watch": watch}
-VERBS.update(wait=connect, login=connect)
+VERBS.update(write=write, wait=connect, login=connect)
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
 parser.add_argument("port")
 parser.add_argument("verb", choices=VERBS)

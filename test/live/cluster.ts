@@ -189,7 +189,23 @@ export class Cluster {
 
   /** Runs `action` while a client searches. Returns how many searches have failed. */
   async failedSearchesDuring(action) {
-    const [python, ...words] = await this.#clientWords(["watch"]);
+    return (await this.#answersDuring("watch", action)).split("failed").length - 1;
+  }
+
+  /** Runs `action` while a client inserts rows. Neither those that Milvus acknowledges nor older ones may be lost. */
+  async keepsWritesDuring(action) {
+    const answers = await this.#answersDuring("write", action);
+    const [, acknowledged, lost] = /(\d+) acknowledged, (\d+) lost/.exec(answers) ?? [];
+    // Without a search engine, a query can't look for a key.
+    if (!takesAnyHit(this.version)) expect(lost, answers).toBe("0");
+
+    const rows = Number(await this.client("count"));
+    expect(rows).toBeGreaterThanOrEqual(this.rows + Number(acknowledged));
+    this.rows = rows;
+  }
+
+  async #answersDuring(verb, action) {
+    const [python, ...words] = await this.#clientWords([verb]);
     const client = spawn(python, words, { stdio: ["pipe", "pipe", "ignore"] });
     const ended = once(client, "close");
     let answers = "";
@@ -205,7 +221,7 @@ export class Cluster {
       client.stdin.end();
       await ended;
     }
-    return answers.split("failed").length - 1;
+    return answers;
   }
 
   /** A line for each running container or pod whose name matches, which changes when it restarts. */

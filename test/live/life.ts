@@ -131,8 +131,11 @@ export function testLife(target) {
     expect(application).toHaveLength(1);
   });
 
-  test("this release keeps the rows, and restarts nothing", async () => {
-    expect(await cluster.restartedBy(() => cluster.apply())).toEqual([]);
+  test("this release keeps the rows under writes, and restarts only what the changelog names", async () => {
+    const restarted = await cluster.restartedBy(() =>
+      cluster.keepsWritesDuring(() => cluster.apply()),
+    );
+    expect(restarted).toEqual(target === "helm" ? [] : [expect.stringContaining("standalone")]);
     await expectRowsOn(olderVersion);
 
     expect(await cluster.apply()).toContain(": nothing changes");

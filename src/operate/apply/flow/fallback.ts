@@ -99,8 +99,8 @@ async function weighFallback(
   if (revision === undefined)
     return {
       note:
-        `${noRevert}, because there is no earlier revision to go back to yet. To save the running cluster as one, ` +
-        "run `milvusc apply` without your change first.",
+        `${noRevert}, because there is no earlier revision to go back to yet. The first successful \`apply\` ` +
+        "saves one, so if you've edited the cluster file, it's safer to apply it once without that edit.",
     };
 
   const name = `revision ${revision.number}`;
