@@ -23,20 +23,17 @@ from searcher import COLLECTION, TIMEOUT_SECONDS, Searcher, fill
 
 SEGMENTS, ROWS = 4, 2000
 PATIENCE_SECONDS = 600
-POLICY = "user-task-poling"
 # Each has a statement for the cluster, and a setting for the target.
 FAULTS = {
-    "panic": (f"config {{ queryNode.scheduler.scheduleReadPolicy.name {POLICY} }}", ""),
+    "panic": ("config { queryNode.scheduler.scheduleReadPolicy.name user-task-poling }", ""),
     "memory": ("standalone { memory 64Mi }", ""),
     "label": ("", "place standalone { node-label pool typo }"),
 }
 
 
-def values_for_substitutes(panics: bool) -> dict:
-    """A substitute lacks Bitnami's scripts for the chart's etcd, and doesn't read the chart's user.yaml."""
+def values_for_substitutes() -> dict:
+    """A substitute lacks Bitnami's scripts for the chart's etcd, and Milvus 2.3 reads its addresses only from variables."""
     variables = {"ETCD_ENDPOINTS": "bench-etcd:2379", "MINIO_ADDRESS": "bench-minio:9000"}
-    if panics:
-        variables["QUERYNODE_SCHEDULER_SCHEDULEREADPOLICY_NAME"] = POLICY
     etcd = {
         "command": ["etcd"],
         "removeMemberOnContainerTermination": False,
@@ -70,7 +67,7 @@ class Standalone:
             f'target {self.target} {{ out "deploy"; {place}; {setting} }}',
         ]
         (self.folder / "cluster.mvs").write_text("\n".join(["cluster bench standalone <", *lines, ">"]))
-        values = values_for_substitutes(fault == "panic") if "MILVUSC_LIVE_PREPARE" in os.environ else {}
+        values = values_for_substitutes() if "MILVUSC_LIVE_PREPARE" in os.environ else {}
         (self.folder / "own.yaml").write_text(json.dumps(values))
 
     def attempt(self, *words: object) -> subprocess.CompletedProcess:

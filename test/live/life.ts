@@ -23,10 +23,6 @@ standalone:
     - { name: MINIO_ADDRESS, value: "shop-minio:9000" }
 `;
 
-/** Continues those values, because a stand-in doesn't read the chart's user.yaml. */
-const mistypedVariable =
-  "    - { name: QUERYNODE_SCHEDULER_SCHEDULEREADPOLICY_NAME, value: user-task-poling }\n";
-
 /** What each procedure has printed when it is killed. */
 const killedAt = {
   compose: { upgrade: "Step . of .: copy", rollback: "copied and compared", move: "Step 4 of 4" },
@@ -153,9 +149,7 @@ export function testLife(target) {
 
   test("a setting that makes Milvus panic is reverted, and no row is lost", async () => {
     const generated = await cluster.shell("cat deploy/*.yaml");
-    const ownValues = cluster.read("own.yaml");
     write(programs.panicking);
-    if (ownValues === valuesForStandIns) cluster.write("own.yaml", ownValues + mistypedVariable);
     const { isGood, text } = await cluster.attempt("milvusc apply --yes");
 
     expect(isGood, text).toBe(false);
@@ -166,7 +160,6 @@ export function testLife(target) {
     expect(await cluster.shell("cat deploy/*.yaml")).toBe(generated);
     await expectRowsOn(olderVersion);
     write(programs.older);
-    cluster.write("own.yaml", ownValues);
   });
 
   let storage = "";
