@@ -131,7 +131,7 @@ export function testLife(target) {
     const restarted = await cluster.restartedBy(() =>
       cluster.keepsWritesDuring(() => cluster.apply()),
     );
-    expect(restarted).toEqual(target === "helm" ? [] : [expect.stringContaining("standalone")]);
+    expect(restarted).toEqual(isCompose ? ["/live-compose-standalone-1"] : []);
     await expectRowsOn(olderVersion);
 
     expect(await cluster.apply()).toContain(": nothing changes");

@@ -28,9 +28,9 @@ withNode(() => {
     await cluster.fill();
   });
 
-  test("this release keeps the rows, and restarts only Milvus", async () => {
+  test("this release keeps the rows, and restarts nothing", async () => {
     const restarted = await cluster.restartedBy(() => cluster.apply("--cluster prod"));
-    expect(restarted.filter((name) => !/coord|node|proxy/.test(name))).toEqual([]);
+    expect(restarted).toEqual([]);
     await cluster.expectRows();
   });
 

@@ -85,7 +85,8 @@ export async function runProcedure(
   const rename = refuseRename(cluster, procedure, plan);
   if (rename) return refuse(session, [rename]);
 
-  const shown = await withTeamFindings(session, await describePlan(cluster, procedure, plan));
+  const described = await describePlan(cluster, procedure, plan);
+  const shown = await withTeamFindings(session, described, procedure.name === "rollback");
   const { output, report, request } = session;
   if (shown.refusals.length > 0)
     return refuse(session, explainRefusals(await withNextEdit(cluster, shown.refusals), shown));

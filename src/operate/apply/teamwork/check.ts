@@ -7,13 +7,17 @@ import { refuseStalePlan } from "./stale-plan.ts";
 import { checkUndoneWork } from "./undone-work.ts";
 
 /** Returns the plan with the findings of both checks, and puts it into the report. */
-export async function withTeamFindings(session: Session, plan: Plan): Promise<Plan> {
+export async function withTeamFindings(
+  session: Session,
+  plan: Plan,
+  isRollback = false,
+): Promise<Plan> {
   const { report } = session;
   report.plan = plan;
   if (plan.refusals.length > 0) return plan;
 
   const stale = await refuseIfStale(session, plan);
-  const checked = withFindings(plan, await checkUndoneWork(session, plan));
+  const checked = withFindings(plan, await checkUndoneWork(session, plan, isRollback));
   report.plan = { ...checked, refusals: [...stale, ...checked.refusals] };
   return report.plan;
 }

@@ -31,7 +31,11 @@ export function nameRevision(revision: SavedRevision): string {
 }
 
 /** Returns a refusal if the plan reverses a change from a revision that this checkout doesn't contain. */
-export async function checkUndoneWork(session: Session, plan: Plan): Promise<Partial<Findings>> {
+export async function checkUndoneWork(
+  session: Session,
+  plan: Plan,
+  isRollback: boolean,
+): Promise<Partial<Findings>> {
   const { history, steps } = plan;
   const applied = history?.record?.applied;
   if (history === undefined || applied === undefined || !changesCluster(steps)) return {};
@@ -58,6 +62,9 @@ export async function checkUndoneWork(session: Session, plan: Plan): Promise<Par
 
   const planned = listChanges(installed, collectFiles(session.built, session.cluster));
   const conflicts = foreign.flatMap((revision) => {
+    // Whoever asks for a rollback means to undo the upgrade.
+    if (isRollback && revision.action === "upgrade") return [];
+
     const previous = revisions[revisions.indexOf(revision) - 1];
     const [before, after] = [previous && archive[previous.number], archive[revision.number]];
     const theirs = before && after ? listChanges(before, after) : [];

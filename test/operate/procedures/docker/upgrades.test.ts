@@ -192,6 +192,16 @@ test("nobody can start a half-restored cluster, and another checkout finishes th
   expect(rowsOf(server)).toBe("55");
 });
 
+test("a colleague can roll back an upgrade that their checkout doesn't contain", async () => {
+  const server = fresh.copy();
+  await server.succeed("milvusc apply");
+  await runSteps(server, "copy", "upgrade");
+  server.computer = "desktop";
+  server.checkOut(fresh.host.files());
+  await server.succeed("milvusc apply --rollback");
+  expect(rowsOf(server)).toBe("55");
+});
+
 test("an upgrade and a move keep each other out", async () => {
   const server = copied.copy();
   server.edit(inFolder);
