@@ -62,7 +62,7 @@ function liveJobs(series, defaultSeries) {
     const tools = [clientOf(series)];
     if (file !== "readme") tools.push(clientOf(defaultSeries));
     if (file === "clients") tools.push("clients");
-    if (file === "helm") tools.push("ci");
+    if (file === "helm" || file === "gitops") tools.push("ci");
     if (["compose", "k8s", "helm", "prod"].includes(file) && !process.env.MILVUSC_LAST_RELEASE)
       tools.push("last-release");
     return jobOf("live", file, { tools, variables: { MILVUSC_LAST_RELEASE } });

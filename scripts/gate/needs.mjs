@@ -5,9 +5,9 @@
 import { spawnSync } from "node:child_process";
 
 export const withDocker = /^live\/|lifetime|apply\/docker/;
-const onNode = /^live\/(?:k8s|helm|prod|kubernetes-moves)$|lifetime\/(?:k8s|helm)/;
+const onNode = /^live\/(?:k8s|helm|gitops|prod|kubernetes-moves)$|lifetime\/(?:k8s|helm)/;
 const withChart =
-  /helm$|charts\/(?!controller)|apply\/(?:guest|kubernetes)|first-steps|import\/|passes|scheduler/;
+  /helm$|gitops|charts\/(?!controller)|apply\/(?:guest|kubernetes)|first-steps|import\/|passes|scheduler/;
 const fetched = "Run .ci/fetch-upstream, or set";
 
 export const needs = [
@@ -31,13 +31,13 @@ export const needs = [
   },
   {
     name: "micromamba",
-    jobs: /^oracles\/|^live\/helm$/,
+    jobs: /^oracles\/|^live\/(?:helm|gitops)$/,
     check: "command -v micromamba",
     remedy: "Install micromamba, which gets Compose, Kubernetes and Helm.",
   },
   {
     name: "apt",
-    jobs: /^oracles\/|^live\/helm$/,
+    jobs: /^oracles\/|^live\/(?:helm|gitops)$/,
     check: `command -v apt-get && { [ "$(id -u)" = 0 ] || sudo -n true ||
       { command -v original-awk && command -v chromium chromium-browser google-chrome; }; }`,
     remedy:
@@ -45,7 +45,7 @@ export const needs = [
   },
   {
     name: "go",
-    jobs: /^oracles\/|^live\/helm$/,
+    jobs: /^oracles\/|^live\/(?:helm|gitops)$/,
     check: "go version",
     remedy: "Install Go.",
   },

@@ -1,44 +1,17 @@
 /** The life of a standalone beside an application, with `apply` alone. It is the same on each target. */
-import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { createServer } from "node:http";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { recipe } from "../docs/recipes.ts";
+import { ownValues, serveChart } from "./chart.ts";
 import { openJourney } from "./cluster.ts";
 import { applicationImage, lifePrograms, withLine } from "./programs.ts";
 import { previousPatch } from "./releases.ts";
-
-/** A stand-in lacks Bitnami's scripts for the chart's etcd, and Milvus 2.3 reads its addresses only from variables. */
-const valuesForStandIns = `
-etcd:
-  command: [etcd]
-  removeMemberOnContainerTermination: false
-  livenessProbe: { enabled: false }
-  readinessProbe: { enabled: false }
-  customReadinessProbe: { tcpSocket: { port: 2379 }, periodSeconds: 2 }
-standalone:
-  extraEnv:
-    - { name: ETCD_ENDPOINTS, value: "shop-etcd:2379" }
-    - { name: MINIO_ADDRESS, value: "shop-minio:9000" }
-`;
 
 /** What each procedure has printed when it is killed. */
 const killedAt = {
   compose: { upgrade: "Step . of .: copy", rollback: "copied and compared", move: "Step 4 of 4" },
   kubernetes: { upgrade: "Step 3 of", rollback: "Deleting PVC", move: "Deleting PVC" },
 };
-
-/** Serves the chart on this computer, under the name of the public repository. */
-async function serveChart(cluster) {
-  const folder = join(cluster.home, "charts");
-  await cluster.shell(`helm package "$MILVUSC_HELM_CHART" -d ${folder}; helm repo index ${folder}`);
-  const server = createServer(({ url }, response) =>
-    response.end(readFileSync(join(folder, basename(url)))),
-  );
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  await cluster.shell(`helm repo add milvus http://127.0.0.1:${server.address().port}`);
-}
 
 function startApplication(cluster) {
   const web = { image: applicationImage, init: true, entrypoint: ["sleep", "86400"] };
@@ -117,7 +90,7 @@ export function testLife(target) {
   test("the last release of milvusc installs it", async () => {
     if (target === "helm") await serveChart(cluster);
     write(programs.older);
-    cluster.write("own.yaml", process.env.MILVUSC_LIVE_PREPARE ? valuesForStandIns : "{}\n");
+    cluster.write("own.yaml", ownValues);
     expect(process.env.MILVUSC_LAST_RELEASE, "MILVUSC_LAST_RELEASE").toBeDefined();
     await cluster.shell('node "$MILVUSC_LAST_RELEASE" apply --yes');
     await cluster.fill();

@@ -148,6 +148,12 @@ export function lifePrograms(version, target, folder = "/tmp/etcd") {
   };
 }
 
+export function gitopsPrograms(version) {
+  const { older, newer } = lifePrograms(version, "helm");
+  const edit = ["namespace live-helm", "namespace live-gitops; gitops argo-cd"];
+  return { older: replaced(older, edit), newer: replaced(newer, edit) };
+}
+
 /** A standalone with secrets and logins. `productionValues` is its `.env`. */
 function production(journey, version, more) {
   return `cluster live-${journey} standalone <
@@ -387,6 +393,7 @@ export const journeys = {
   compose: (version) => lifePrograms(version, "compose"),
   k8s: (version) => lifePrograms(version, "k8s"),
   helm: (version) => lifePrograms(version, "helm"),
+  gitops: gitopsPrograms,
   scripts: scriptPrograms,
   backups: backupPrograms,
   restore: restorePrograms,
