@@ -96,7 +96,7 @@ def fill_fixed_queue_disk(trial: Trial) -> None:
     trial.follow_doctor()
 
     product = trial.brokers[0].split("-")[0]
-    page = (MANUAL / "queue-disk.md").read_text()
+    page = (MANUAL / "disks.md").read_text()
     *preparations, deletion = re.findall(rf"```diff\n(\+ storage {product} .*?)```", page, re.DOTALL)
     program = trial.folder / "cluster.mvs"
     original = program.read_text()

@@ -9,7 +9,6 @@ import { impactPage, impactPath } from "./impact.ts";
 import { jsonPage } from "./json.ts";
 import { commandsPage, rulesPage } from "./pages.ts";
 import { permissionsPage } from "./permissions.ts";
-import { refusalsPage } from "./refusals.ts";
 import { requirementsPage } from "./requirements.ts";
 import { troubleshootingPage } from "./troubleshooting.ts";
 
@@ -26,7 +25,6 @@ export async function generate(): Promise<Record<string, string>> {
     [impactPath]: impactPage(),
     "docs/reference/json.md": jsonPage(),
     "docs/reference/permissions.md": permissionsPage(),
-    "docs/reference/refusals.md": refusalsPage(),
     "docs/reference/requirements.md": await requirementsPage(),
     "docs/reference/rules.md": rulesPage(),
     "docs/troubleshoot/troubleshooting.md": troubleshootingPage(),

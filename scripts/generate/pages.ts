@@ -3,6 +3,7 @@
 import { uniqueBy } from "../../src/base/text/lists.ts";
 import type { Command } from "../../src/cli/command.ts";
 import { commands as registry } from "../../src/cli/commands/index.ts";
+import { refusalKinds } from "../../src/operate/apply/codes/index.ts";
 import { allChanges } from "../../src/operate/codes.ts";
 import { allCodes, type Code } from "../../src/review/codes.ts";
 import { commandDetails } from "./command-details.ts";
@@ -82,9 +83,8 @@ function commandSection({ name, usage, about, options, examples }: Command): str
 
 const rulesIntroduction = `# Rules
 
-Every error, warning and note has a code. Run \`milvusc explain CODE\` to see why it matters, a wrong and a right
-example, the evidence behind it, and whether it also applies to your existing YAML. On the website, each code links to
-that explanation.
+Every error, warning, note, kind of change and refusal has a code. Run \`milvusc explain CODE\` to see why it
+matters and what to do about it. On the website, each code links to that explanation.
 
 ## Severities
 
@@ -123,6 +123,12 @@ cluster share a folder.
 These rules only read files, so they can't tell which processor your host has, or which storage classes exist. To check
 those, run [\`milvusc doctor\`](../troubleshoot/doctor.md).`;
 
+const refusalsIntroduction = `## Refusals
+
+\`milvusc apply\` and \`milvusc destroy\` refuse to run if they would harm the cluster or couldn't finish, even with
+\`--yes\`. They print what to do next, and one of these codes. If a change needs a manual step, the refusal has
+[that change's code](#kinds-of-change) instead, such as \`first-start-setting\`.`;
+
 export function rulesPage(): string {
   return page([
     rulesIntroduction,
@@ -137,6 +143,14 @@ export function rulesPage(): string {
       ["Code", "Impact", "What changes"],
       allChanges.map(({ code, rank, summary }) => [`\`${code}\``, rank, summary]),
     ),
+    refusalsIntroduction,
+    ...[...Map.groupBy(refusalKinds, ({ group }) => group)].flatMap(([group, kinds]) => [
+      `### ${capitalize(group)}`,
+      table(
+        ["Code", "Problem"],
+        kinds.map(({ code, summary }) => [`\`${code}\``, summary]),
+      ),
+    ]),
   ]);
 }
 
@@ -167,7 +181,7 @@ export function page(blocks: readonly string[]): string {
 }
 
 export function capitalize(text: string): string {
-  return text.replace(/^(?!etcd)./, (first) => first.toUpperCase());
+  return text.replace(/^(?!etcd|milvusc)./, (first) => first.toUpperCase());
 }
 
 export function fenced(language: string, lines: readonly string[]): string {

@@ -54,7 +54,7 @@ function refusalPage(kind: RefusalKind): string {
   return page(
     opening(
       kind,
-      "This is one of the reasons why `apply` and `destroy` [refuse to run](../reference/refusals.md).",
+      "This is one of the reasons why `apply` and `destroy` [refuse to run](../reference/rules.md#refusals).",
     ),
   );
 }

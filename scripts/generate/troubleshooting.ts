@@ -14,9 +14,47 @@ and prints a fix that uses your own container names.
 To look up a problem yourself, search this page for the exit code or the symptom, or run \`milvusc explain 'LOG LINE'\`.
 On Compose, \`docker compose ps --all\` shows the exit codes, and \`docker compose logs SERVICE\` shows a service's log.
 
-Each log message is followed by its source. "Reproduced in our tests" means that the message appeared when the tests
-caused the problem in a real cluster. The other messages are only known from the public thread or source file that's
-listed. For the sources behind a cause and its fix, run \`milvusc explain CODE\`.`;
+The tests only reproduce some of these log messages. The others are known from public threads and source code, which
+\`src/compiler/catalog/signatures.ts\` in the repository lists.`;
+
+const healing = "../operate/drain.md#heal-minio";
+const reboot = "../deploy/linux-server.md#start-milvus-after-a-reboot";
+
+/** The problems whose cause and fix a guide already explains. */
+const guides: Readonly<Record<string, string>> = {
+  "blocked-drain": "../operate/drain.md#if-a-drain-doesnt-finish",
+  "expired-certificate": "../configure/tls.md#renew-a-certificate",
+  "healing-member": healing,
+  "incomplete-objects": healing,
+  "lost-etcd-member": "../operate/lost-node.md",
+  "missing-autostart": reboot,
+  "missing-linger": reboot,
+  "public-root-password": "../operate/passwords.md#change-the-root-password",
+  "refused-start": "data-check.md#if-the-check-stops-milvus",
+  "shadowed-store": "common-errors.md#get-data-back-from-an-applications-store",
+  "unenforced-policies": "../deploy/network-policies.md#enforce-the-network-policies",
+  "unfinished-procedure": "../operate/teams.md#unlock-a-cluster",
+  "unsafe-woodpecker-store": "../operate/drain.md#woodpecker-on-several-replicas",
+  "unsynced-folder": "../operate/power-cuts.md#sync-with-a-mount-option-instead",
+};
+
+/** A reader only meets these in a report, which has their cause and fix. */
+const onlyInReports = [
+  "crowded-pods",
+  "drifted-pod",
+  "drifted-policy",
+  "drifted-release",
+  "failed-write",
+  "failing-client",
+  "foreign-policy",
+  "low-room",
+  "rejected-login",
+  "repeated-error",
+  "unapplied-change",
+  "unexplained-restart",
+  "unserved-request",
+  "unusable-root-password",
+];
 
 const printers: Readonly<Record<Signature["from"], string>> = {
   milvus: "In the Milvus log",
@@ -30,6 +68,7 @@ export function troubleshootingPage(): string {
   const exits = systemRules.flatMap((rule) =>
     rule.symptoms.filter(isExitCode).map((one) => [one, link(rule)]),
   );
+  const isOnlyInReports = ({ code }: SystemRule): boolean => onlyInReports.includes(code);
   return page([
     introduction,
     "## By exit code",
@@ -38,7 +77,12 @@ export function troubleshootingPage(): string {
       exits.sort(([one = ""], [other = ""]) => exitCodeIn(one) - exitCodeIn(other)),
     ),
     "## Causes and fixes",
-    ...systemRules.flatMap(section),
+    ...systemRules.filter((rule) => !isOnlyInReports(rule)).flatMap(section),
+    "## Other findings of `milvusc doctor`",
+    "The report explains these, and so does `milvusc explain CODE`.",
+    ...systemRules
+      .filter(isOnlyInReports)
+      .flatMap(({ code, summary }) => [`### ${code}`, sentence(summary)]),
   ]);
 }
 
@@ -58,26 +102,20 @@ function section(rule: SystemRule): readonly string[] {
 
   return [
     `### ${code}`,
-    `${escaped(capitalize(summary))}.${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
-    ...[...Map.groupBy(messages, ({ from }) => printers[from])].flatMap(([printer, printed]) => [
-      `${printer}:`,
-      messageList(printed),
-    ]),
-    `**Cause.** ${escaped(explanationOf(rule) ?? "")}`,
-    `**Fix.** ${escaped(help)}`,
+    `${sentence(summary)}${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
+    ...[...Map.groupBy(messages, ({ from }) => printers[from])].map(
+      ([printer, printed]) => `${printer}: ${printed.map(quoteMessage).join("; ")}.`,
+    ),
+    ...(code in guides
+      ? [`See [the cause and the fix](${guides[code]}).`]
+      : [`**Cause.** ${escaped(explanationOf(rule) ?? "")}`, `**Fix.** ${escaped(help)}`]),
   ];
 }
 
-/** Messages with the same evidence share an item. */
-function messageList(messages: readonly Signature[]): string {
-  const items = [...Map.groupBy(messages, evidenceOf)].map(([evidence, alike]) => {
-    const texts = alike.map(({ text }) => `\`${text.replace(/^: /, "").trim()}\``);
-    return `* ${texts.join(", ")} (${evidence})`;
-  });
-  return items.join("\n");
+function sentence(summary: string): string {
+  return `${escaped(capitalize(summary))}.`;
 }
 
-function evidenceOf({ lines, source, wasSeen }: Signature): string {
-  const origin = wasSeen ? "reproduced in our tests" : escaped(source);
-  return lines ? `${origin}, with Milvus ${lines}` : origin;
+function quoteMessage({ text }: Signature): string {
+  return `\`${text.replace(/^: /, "").trim()}\``;
 }

@@ -23,6 +23,7 @@ export const formerPages: Readonly<Record<string, Successor>> = {
   "new-versions": { page: "upgrades", heading: "Prepare for a new Milvus version" },
   passes: { page: "how-it-works", heading: "Validation passes" },
   "queue-disk": { page: "disks", heading: "Manage the queue's disk" },
+  refusals: { page: "rules", heading: "Refusals" },
   removing: { page: "stopping", heading: "Remove a cluster" },
   security: { page: "network-policies", heading: "Protect the other ports" },
   state: { page: "teams", heading: "Saved state" },

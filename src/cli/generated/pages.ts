@@ -62,7 +62,6 @@ import queues_md from "../../../docs/configure/queues.md?raw";
 import quickstart_md from "../../../docs/start/quickstart.md?raw";
 import redaction_md from "../../../docs/reference/redaction.md?raw";
 import reference_md from "../../../docs/reference/reference.md?raw";
-import refusals_md from "../../../docs/reference/refusals.md?raw";
 import repository_md from "../../../docs/configure/repository.md?raw";
 import requirements_md from "../../../docs/reference/requirements.md?raw";
 import restore_md from "../../../docs/operate/restore.md?raw";
@@ -151,7 +150,6 @@ export const pages: Readonly<Record<string, string>> = {
   "quickstart": quickstart_md,
   "redaction": redaction_md,
   "reference": reference_md,
-  "refusals": refusals_md,
   "repository": repository_md,
   "requirements": requirements_md,
   "restore": restore_md,
@@ -182,5 +180,5 @@ export const parts: Readonly<Record<string, string>> = {
   "Operate": "how-to connecting apply status scaling stopping passwords power-cuts backups upgrades moving-data disks drain monitoring standby",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",
   "Troubleshoot": "doctor data-check common-errors troubleshooting",
-  "Reference": "commands reference language rules refusals requirements api compatibility verification limitations",
+  "Reference": "commands reference language rules requirements api compatibility verification limitations",
 };
