@@ -151,7 +151,11 @@ const apply: Fields<Omit<ReportJson, "differences">> & { differences: string } =
   ],
   refusals: [
     "Why `apply` refuses the change.",
-    { code: "The [refusal's code](rules.md#refusals).", reason: "The problem.", remedy: "What to do." },
+    {
+      code: "The [refusal's code](rules.md#refusals).",
+      reason: "The problem.",
+      remedy: "What to do.",
+    },
   ],
   failure: "Why the run failed.",
   revision: "The number of the revision that this run added to the history.",
