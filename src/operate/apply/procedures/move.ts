@@ -217,7 +217,11 @@ function toProcedure(
     name: "move",
     heading: "this will migrate the data, which causes an outage",
     question: `Migrate the data of ${cluster.installer.subject}?`,
-    notes,
+    notes: [
+      ...notes,
+      "If the migration fails, milvusc won't revert it automatically. Your data is kept, and running this command " +
+        "again continues the migration.",
+    ],
     steps: [
       "check the free disk space, estimate the downtime, and count the rows",
       "stop Milvus, and copy the data",

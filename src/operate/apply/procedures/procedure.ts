@@ -4,7 +4,6 @@ import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { findRenames } from "../../../review/changes/renames.ts";
 import { commandOf, type Launch } from "../../scripts/launch.ts";
 import { loadTarget } from "../../scripts/upgrade/plan.ts";
-import { describeFinalChange } from "../flow/fallback.ts";
 import type { ProcedureOption } from "../flow/request.ts";
 import { weighRoom } from "../flow/room.ts";
 import { isAgreed, refuse, type Session } from "../flow/session.ts";
@@ -223,16 +222,12 @@ async function describePlan(
   const changes = base.difference.changes.filter(
     ({ rank }) => procedure.isRolling || rank !== "restart",
   );
-  const ofRevert =
-    procedure.name === "upgrade" || procedure.name === "move"
-      ? [describeFinalChange("a revert restores only the generated files, and not the data")]
-      : [];
   const ownRank = procedure.restores ? "data" : "outage";
   const rank = procedure.isRolling || procedure.deleted ? base.difference.rank : ownRank;
   return {
     ...base,
     difference: { ...base.difference, changes, rank, note: procedure.heading },
-    notes: [...base.notes, ...ofState, ...procedure.notes, ...ofRevert],
+    notes: [...base.notes, ...ofState, ...procedure.notes],
     removed: procedure.deleted ?? base.removed,
     steps: procedure.steps.map((description) => ({ action: "script", description })),
   };

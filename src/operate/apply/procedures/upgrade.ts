@@ -50,6 +50,8 @@ export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
     notes: [
       ...(before ? changeNotes(before, program.current, emitted.platform) : []),
       `The rollback copy needs ${emitted.platform.upgrade.needs}. The data is currently in ${data}.`,
+      `If the upgrade fails, milvusc won't revert it automatically. To go back, set \`milvus ${from}\` again and ` +
+        `run \`${applyCommand(cluster, "--rollback")}\`, which restores the rollback copy.`,
     ],
     steps: [
       "check the free disk space and the new images, estimate the downtime, and count the rows",
@@ -106,6 +108,8 @@ export async function decideRolling(cluster: ProcedureSession): Promise<Decision
       ...changeNotes(old, after, platform),
       "Kubernetes needs capacity for extra pods, because each role starts its new pods before it " +
         "stops the old ones.",
+      "If the upgrade fails, milvusc won't revert it automatically. A rolling upgrade makes no rollback copy, so " +
+        "once a pod has started with the new version, you can only go back by restoring the backup.",
     ],
     steps: [
       "check that the new image can be pulled, and count the rows",
