@@ -78,16 +78,16 @@ export function procedureInNamespace(
     instance !== undefined && (release === undefined || instance === release);
   const own = locks.filter(({ metadata }) => isOurs(metadata.labels?.["milvusc/lock"]));
   const unfinished = own.find(({ data }) => data?.unfinished);
-  if (unfinished) return fromLock(unfinished);
+  if (unfinished) return procedureInLock(unfinished);
   const spares = claims.filter(({ metadata }) => isOurs(metadata.labels?.["milvusc/instance"]));
   const stopped = workloads.find(
     ({ metadata, spec }) =>
       spec?.replicas === 0 && isOurs(metadata.annotations?.["milvusc/stopped-for"]),
   );
-  return tracesInNamespace(stopped, spares) ?? (own[0] && fromLock(own[0]));
+  return tracesInNamespace(stopped, spares) ?? (own[0] && procedureInLock(own[0]));
 }
 
-function fromLock({ data = {} }: MarkedObject): Procedure {
+export function procedureInLock({ data = {} }: Pick<MarkedObject, "data">): Procedure {
   const { job = "job", step, holder, since, finish, run, unfinished } = data;
   return {
     job,

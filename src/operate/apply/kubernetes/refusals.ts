@@ -33,20 +33,26 @@ const notice = defineNotices({
 });
 
 /** Returns Argo CD or Flux, if one of them has put its name on the object. */
-export function managerOf({ metadata }: KubeObject): string | undefined {
-  const { labels = {}, annotations = {}, managedFields = [] } = metadata;
+export function managerOf(object: KubeObject): string | undefined {
+  const { labels = {}, managedFields = [] } = object.metadata;
   const kustomization = labels["kustomize.toolkit.fluxcd.io/name"];
   const release = labels["helm.toolkit.fluxcd.io/name"];
   if (kustomization) return `Flux (Kustomization ${kustomization})`;
   if (release) return `Flux (HelmRelease ${release})`;
 
-  const application =
-    annotations["argocd.argoproj.io/tracking-id"]?.replace(/:.*/, "") ??
-    labels["argocd.argoproj.io/instance"];
+  const application = readArgoApplication(object);
   if (application) return `Argo CD (application ${application})`;
   return managedFields.some(({ manager }) => manager === "argocd-controller")
     ? "Argo CD"
     : undefined;
+}
+
+/** Returns the name of the application in Argo CD's mark on the object, if it has one. */
+export function readArgoApplication({ metadata }: KubeObject): string | undefined {
+  return (
+    metadata.annotations?.["argocd.argoproj.io/tracking-id"]?.replace(/:.*/, "") ??
+    metadata.labels?.["argocd.argoproj.io/instance"]
+  );
 }
 
 /** Returns the object with the marks by which Argo CD or Flux knows its live namesake, so that they are no change. */

@@ -10,10 +10,11 @@ import type { Pod } from "../../cluster/kubernetes/kinds.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import { containersOf } from "../../cluster/kubernetes/pods.ts";
-import { procedureInNamespace } from "../../cluster/procedures.ts";
+import { procedureInLock } from "../../cluster/procedures.ts";
 import { readRootPassword } from "../../cluster/root-password.ts";
-import { claimsOf } from "../../scripts/kubernetes/claims.ts";
+import { isStoreClaim } from "../../scripts/kubernetes/claims.ts";
 import { chartDeployments, ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
+import { referTo } from "../kubernetes/removal.ts";
 import { isRunOver, readNamespaceRun } from "../locks.ts";
 import {
   type Copy,
@@ -189,7 +190,7 @@ async function readState(view: View, namespace: Namespace): Promise<ProcedureSta
 
   const { stores } = ownWorkloads(view);
   const isStoppedStore = (workload: KubeObject): boolean =>
-    stores.includes(toReference(workload)) && workload.spec?.replicas === 0;
+    stores.includes(referTo(workload)) && workload.spec?.replicas === 0;
   return {
     lock: lock && parseLock(lock, namespace),
     roles: workloads.flatMap((workload) => readRole(workload, view, instance) ?? []),
@@ -197,12 +198,8 @@ async function readState(view: View, namespace: Namespace): Promise<ProcedureSta
   };
 }
 
-function parseLock({ data = {} }: KubeObject, namespace: Namespace): JobLock | undefined {
-  const { instance, tools } = namespace;
-  const locks = [{ metadata: { name: instance, labels: { "milvusc/lock": instance } }, data }];
-  const procedure = procedureInNamespace({ locks, workloads: [], claims: [] }, instance);
-  if (procedure === undefined) return undefined;
-
+function parseLock({ data = {} }: KubeObject, { tools }: Namespace): JobLock {
+  const procedure = procedureInLock({ data });
   const run = readNamespaceRun(data);
   const isOver = isRunOver(run, tools.environment);
 
@@ -217,7 +214,7 @@ function readRole(workload: KubeObject, view: View, instance: string): Installed
   if (milvus === undefined || labels?.[instanceLabel] !== instance) return undefined;
 
   const { component: role, image } = milvus;
-  const reference = toReference(workload);
+  const reference = referTo(workload);
   const hasNameOfRole =
     view.values === undefined
       ? findRoleNamed(name) === role && labels["app.kubernetes.io/managed-by"] === "milvusc"
@@ -236,16 +233,9 @@ function readRole(workload: KubeObject, view: View, instance: string): Installed
   return { name: titleOf(workload), role, image, version: readImageVersion(image) };
 }
 
-function toReference({ kind, metadata }: KubeObject): string {
-  return `${kind.toLowerCase()}/${metadata.name}`;
-}
-
 function describeData(view: View, claims: readonly KubeObject[]): string {
-  const names = claimsOf(view);
   const sizes = claims
-    .filter(
-      ({ metadata: { name } }) => names.includes(name) || names.includes(name.replace(/-\d+$/, "")),
-    )
+    .filter(({ metadata }) => isStoreClaim(view, metadata.name))
     .map(({ metadata, spec }) => {
       const { storage } = fieldsOf(fieldsOf(spec?.resources).requests);
       return `${metadata.name} (${storage})`;

@@ -4,6 +4,7 @@ import { counted } from "../../../base/text/lists.ts";
 import { type Inspected, labelOf } from "../../cluster/docker/objects.ts";
 import { whyOf } from "../../cluster/output.ts";
 import { type Command, Failure } from "../../cluster/tools.ts";
+import { cksum } from "../cksum.ts";
 import { withFileTasks } from "../file-tasks.ts";
 import { formatMinutes } from "../runner.ts";
 import type { Site } from "./site.ts";
@@ -202,19 +203,6 @@ export async function recordOldLocation(
   await tools.read([
     ...[program, "volume", "create", `--label=milvusc.moved=${project}`],
     ...[`--label=milvusc.location=${location}`, `--label=milvusc.fingerprint=${fingerprint}`],
-    `${project}-milvusc-moved-${checksumOf(`${location} ${fingerprint}\n`)}`,
+    `${project}-milvusc-moved-${cksum(`${location} ${fingerprint}\n`)}`,
   ]);
-}
-
-/** Returns the number that POSIX `cksum` prints for a text. The stored notes and names have it. */
-export function checksumOf(text: string): number {
-  const bytes = [...new TextEncoder().encode(text)];
-  for (let length = bytes.length; length > 0; length >>>= 8) bytes.push(length & 0xff);
-
-  let crc = 0;
-  for (const byte of bytes) {
-    crc ^= byte << 24;
-    for (let bit = 0; bit < 8; bit += 1) crc = crc < 0 ? (crc << 1) ^ 0x04c11db7 : crc << 1;
-  }
-  return ~crc >>> 0;
 }

@@ -4,7 +4,8 @@
  * `copied HASH_OF_THE_NEW_FILE FINGERPRINT_OF_THE_OLD_DATA FINGERPRINT_OF_THE_COPY`.
  */
 
-import { checksumOf, fingerprintOf, type PlannedCopy } from "./locations.ts";
+import { cksum } from "../cksum.ts";
+import { fingerprintOf, type PlannedCopy } from "./locations.ts";
 import type { Site } from "./site.ts";
 
 export interface Fingerprints {
@@ -50,7 +51,7 @@ export async function readFingerprints(
   const read = async (side: "from" | "to"): Promise<string> => {
     const lines: string[] = [];
     for (const copy of selectMoved(copies)) lines.push(await fingerprintOf(site, copy[side]));
-    return String(checksumOf(`${lines.join("\n")}\n`));
+    return String(cksum(`${lines.join("\n")}\n`));
   };
   return { ofOld: await read("from"), ofNew: await read("to") };
 }

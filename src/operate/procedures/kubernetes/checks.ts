@@ -7,7 +7,7 @@ import type { Findings } from "../../apply/installer.ts";
 import { judgeRights } from "../../apply/kubernetes/checks/access.ts";
 import { checkAdmission } from "../../apply/kubernetes/checks/admission.ts";
 import { planRollout } from "../../apply/kubernetes/checks/planned-rollout.ts";
-import { managerOf } from "../../apply/kubernetes/refusals.ts";
+import { managerOf, readArgoApplication } from "../../apply/kubernetes/refusals.ts";
 import { type DryRunError, parseErrors } from "../../cluster/kubernetes/dry-run.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { errorLines, printObjects } from "../../cluster/kubernetes/reader.ts";
@@ -103,7 +103,7 @@ export async function announceWorkloads(site: Site): Promise<void> {
 function adviseSuspension(object: KubeObject): readonly string[] {
   if (managerOf(object) === undefined) return [];
 
-  const { labels = {}, annotations = {} } = object.metadata;
+  const { labels = {} } = object.metadata;
   const flux = Object.entries({ kustomize: "kustomization", helm: "helmrelease" }).flatMap(
     ([group, kind]) => {
       const [name, place] = ["name", "namespace"].map(
@@ -114,10 +114,8 @@ function adviseSuspension(object: KubeObject): readonly string[] {
   );
   if (flux.length > 0) return flux;
 
-  const application =
-    annotations["argocd.argoproj.io/tracking-id"]?.replace(/:.*/, "") ??
-    labels["argocd.argoproj.io/instance"];
-  return [`argocd app set ${application?.replace("_", "/") ?? "APPLICATION"} --sync-policy none`];
+  const application = readArgoApplication(object)?.replace("_", "/") ?? "APPLICATION";
+  return [`argocd app set ${application} --sync-policy none`];
 }
 
 /** An autoscaler of Kubernetes leaves a stopped workload alone. One of KEDA doesn't. */

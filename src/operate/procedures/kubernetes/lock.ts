@@ -9,7 +9,7 @@ import { holderOf, isRunOver, lockRefusal, readNamespaceRun, utcTime } from "../
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { parseObjects } from "../../cluster/kubernetes/reader.ts";
-import { procedureInNamespace } from "../../cluster/procedures.ts";
+import { procedureInLock } from "../../cluster/procedures.ts";
 import { type Command, Failure, failureOf } from "../../cluster/tools.ts";
 import { isConflict, requestDeletion } from "./requests.ts";
 
@@ -154,15 +154,11 @@ export class JobLock {
   }
 
   #refuse(lock: KubeObject | undefined, job: LockedJob): Refusal | undefined {
-    const { instance, tools } = this.#namespace;
-    const { data = {} } = lock ?? {};
-    const locks = lock
-      ? [{ metadata: { name: "", labels: { "milvusc/lock": instance } }, data }]
-      : [];
-    const procedure = procedureInNamespace({ locks, workloads: [], claims: [] }, instance);
-    if (procedure === undefined) return undefined;
+    if (lock === undefined) return undefined;
 
-    const run = readNamespaceRun(data);
+    const { instance, tools } = this.#namespace;
+    const procedure = procedureInLock(lock);
+    const run = readNamespaceRun(lock.data);
     if (procedure.isUnfinished && procedure.job !== job.name)
       return lockRefusal(instance, procedure, run.id);
     return isRunOver(run, tools.environment)

@@ -1,10 +1,12 @@
 /** Stops and starts Milvus and its data stores. A stopped workload keeps its number of replicas in an annotation. */
 
 import { listed } from "../../../base/text/lists.ts";
+import type { Progress } from "../../apply/installer.ts";
 import { progressOf, readRunning } from "../../apply/kubernetes/rollout.ts";
 import { FinalStop } from "../../apply/steps/final-stop.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
+import { cksum } from "../cksum.ts";
 import { handBack, patchObject } from "./changes.ts";
 import { findObject, type Reference, type Site, waitUntil } from "./site.ts";
 import {
@@ -27,20 +29,8 @@ export async function readGeneration(site: Site): Promise<string> {
   const lines = (await listMilvus(site)).map(
     ({ object: { metadata } }) => `${metadata.uid}:${metadata.generation}`,
   );
-  return checksum(`${lines.join("\n")}\n`);
-}
-
-/** Returns what POSIX `cksum` prints for an ASCII text. The copies from milvusc 0.19 have that checksum. */
-export function checksum(text: string): string {
-  const bytes = [...text].map((character) => character.charCodeAt(0));
-  for (let length = text.length; length > 0; length >>>= 8) bytes.push(length & 0xff);
-
-  let crc = 0;
-  for (const byte of bytes) {
-    crc ^= byte << 24;
-    for (let bit = 0; bit < 8; bit++) crc = (crc << 1) ^ (crc < 0 ? 0x04c11db7 : 0);
-  }
-  return `${~crc >>> 0} ${text.length}`;
+  const text = `${lines.join("\n")}\n`;
+  return `${cksum(text)} ${text.length}`;
 }
 
 /** Returns the replicas of a workload, also if a procedure has stopped it. */
@@ -152,16 +142,27 @@ export async function startMilvus(site: Site): Promise<void> {
 }
 
 /** Waits until all pods of these workloads have their template, and are ready. Only their kinds and names matter. */
-export async function awaitWorkloads(
+export function awaitWorkloads(
   site: Site,
   workloads: readonly KubeObject[],
   seconds: number,
 ): Promise<void> {
   const { namespace } = site;
-  let progress: ReturnType<typeof progressOf> | undefined;
+  const read = async (): Promise<Progress> =>
+    progressOf(namespace, workloads, await readRunning(namespace));
+  return awaitReady(site, read, seconds);
+}
+
+/** Waits until `read` reports nothing that is waiting. Throws as soon as something can't start. */
+export async function awaitReady(
+  site: Site,
+  read: () => Promise<Progress>,
+  seconds: number,
+): Promise<void> {
+  let progress: Progress | undefined;
   const isReady = async (): Promise<boolean> => {
-    progress = progressOf(namespace, workloads, await readRunning(namespace));
-    const { waiting, causes } = progress;
+    progress = await read();
+    const { waiting, causes = [] } = progress;
     const cause = causes.find(({ isPermanent }) => isPermanent);
     if (cause) throw new Failure(`${cause.component} can't start: ${cause.reason}`);
 
@@ -173,7 +174,7 @@ export async function awaitWorkloads(
     onTimeout: () =>
       new Failure(
         `timed out after ${seconds} seconds waiting for ${listed(progress?.waiting ?? [])} to become ready`,
-        progress?.causes.map(({ component, reason }) => `${component}: ${reason}`),
+        progress?.causes?.map(({ component, reason }) => `${component}: ${reason}`),
       ),
   });
 }

@@ -2,7 +2,12 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import { findTemplate, isReady, isTerminating } from "../../apply/kubernetes/checks/pods.ts";
+import {
+  findTemplate,
+  isReady,
+  isTerminating,
+  listContainers,
+} from "../../apply/kubernetes/checks/pods.ts";
 import { referTo } from "../../apply/kubernetes/removal.ts";
 import type { Pod } from "../../cluster/kubernetes/kinds.ts";
 import { instanceLabel, milvusIn } from "../../cluster/kubernetes/namespace.ts";
@@ -48,9 +53,13 @@ function choosePart({ own, namespace }: Site, workload: KubeObject): Workload["p
   return hasLabels && hasImage ? "unnamed" : "foreign";
 }
 
-/** An admission controller may change the registry. */
+/** Returns the name and the tag of an image. An admission controller may change the registry, or add a digest. */
+export function readTag(image: string): string {
+  return image.replace(/^.*\/|@.*$/g, "");
+}
+
 function nameRepository(image: string): string {
-  return image.replace(/^.*\//, "").replace(/[:@].*/, "");
+  return readTag(image).replace(/:.*/, "");
 }
 
 export function isOwn({ part }: Workload): boolean {
@@ -60,6 +69,13 @@ export function isOwn({ part }: Workload): boolean {
 /** Returns the workloads that stop with Milvus. */
 export async function listMilvus(site: Site): Promise<readonly Workload[]> {
   return (await listWorkloads(site)).filter(({ part }) => part === "milvus");
+}
+
+/** Returns the images of Milvus' workloads, unless one of them is the image of the site's files. */
+export async function findOtherImages(site: Site): Promise<readonly string[] | undefined> {
+  const containers = (await listMilvus(site)).flatMap(({ object }) => listContainers(object));
+  const images = [...new Set(containers.flatMap(({ image }) => image ?? []))];
+  return images.map(readTag).includes(readTag(site.own.image)) ? undefined : images;
 }
 
 /** Returns whether the workload mounts the PVC. Kubernetes names those of a StatefulSet TEMPLATE-NAME-N. */
@@ -98,8 +114,13 @@ export async function findUsers(
   );
 }
 
-/** Returns the pods of Milvus, also if their workload is gone. */
+/** Returns the pods of Milvus that haven't ended, also if their workload is gone. */
 export async function listMilvusPods(site: Site): Promise<readonly KubeObject[]> {
+  return (await listAllMilvusPods(site)).filter((pod) => !hasEnded(pod));
+}
+
+/** Like `listMilvusPods`, but with the pods that were evicted or have failed. */
+export async function listAllMilvusPods(site: Site): Promise<readonly KubeObject[]> {
   const { namespace, own } = site;
   const others = (await listWorkloads(site))
     .filter(({ part }) => part !== "milvus")
@@ -109,7 +130,7 @@ export async function listMilvusPods(site: Site): Promise<readonly KubeObject[]>
   return (await namespace.list("pods", selector)).filter((pod) => {
     const { kind, name } = ownerOf((pod as Pod).metadata);
     const isOfWorkload = kind === "Deployment" || kind === "StatefulSet";
-    return isOfWorkload && !hasEnded(pod) && !others.includes(`${kind.toLowerCase()}/${name}`);
+    return isOfWorkload && !others.includes(`${kind.toLowerCase()}/${name}`);
   });
 }
 

@@ -10,6 +10,11 @@ export function claimsOf({ stores }: View, more: readonly Mount[] = []): readonl
   return [...new Set([...disks, ...more].map(({ source }) => source.text))];
 }
 
+/** Returns whether a PVC of this name belongs to one of the stores. */
+export function isStoreClaim(view: View, name: string): boolean {
+  return claimsOf(view).some((stem) => stem === name || stem === name.replace(/-\d+$/, ""));
+}
+
 export interface CreatedClaim {
   /** A regular expression for the whole name, for JavaScript and for `grep -E`. */
   readonly pattern: string;

@@ -5,7 +5,6 @@ import { familyOf } from "../../../../compiler/catalog/products.ts";
 import type { Mount } from "../../../../compiler/read/view.ts";
 import type { Comparison } from "../../../../review/changes/pair.ts";
 import { keptPvcs } from "../../../../review/changes/procedures/pvcs.ts";
-import { parsePodSpec } from "../../../apply/kubernetes/checks/pods.ts";
 import { type Disk, listTemplates, readDisk } from "../../../apply/kubernetes/disks/requests.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../../cluster/tools.ts";
@@ -15,7 +14,7 @@ import { findObject, type Site } from "../site.ts";
 import { findSpare, listSpares, nameSpare, readSpareState } from "../spares.ts";
 import { countReplicas, readGeneration } from "../stopping.ts";
 import { toKibibytes } from "../trials.ts";
-import { findOwners, listMilvus } from "../workloads.ts";
+import { findOtherImages, findOwners, readTag } from "../workloads.ts";
 
 export function createUnexpected(difference: string): Failure {
   return new Unsuited("the cluster isn't in the state that this migration starts from", [
@@ -51,17 +50,12 @@ export async function findClaimTemplate(
 
 /** The files may have been built, but not applied. A migration must not be an upgrade too. */
 export async function checkVersion(site: Site): Promise<void> {
-  const dropRegistry = (image: string): string => image.replace(/^.*\//, "");
-  const wanted = dropRegistry(site.own.image);
-  const images = (await listMilvus(site))
-    .flatMap(({ object }) => parsePodSpec(object).containers)
-    .flatMap(({ image }) => image ?? []);
-  // An admission controller may have added a digest.
-  if (images.some((image) => `${dropRegistry(image)}@`.startsWith(`${wanted}@`))) return;
+  const images = await findOtherImages(site);
+  if (images === undefined) return;
 
-  const running = listed([...new Set(images)]);
+  const wanted = readTag(site.own.image);
   throw new Unsuited(
-    `the generated files have ${wanted}, but Milvus in ${site.namespace.subject} runs ${running}`,
+    `the generated files have ${wanted}, but Milvus in ${site.namespace.subject} runs ${listed(images)}`,
     ["Check that this is the right cluster, or migrate the data with the version that is running."],
   );
 }

@@ -12,11 +12,12 @@
 
 import { readStamp } from "../../../../compiler/emit/stamp.ts";
 import { Failure } from "../../../cluster/tools.ts";
+import { cksum } from "../../cksum.ts";
 import { Unsuited } from "../../runner.ts";
 import { writeRecord } from "../changes.ts";
 import { findObject, type Site } from "../site.ts";
 import { listSpares, readSpareState } from "../spares.ts";
-import { checksum, stoppedKey } from "../stopping.ts";
+import { stoppedKey } from "../stopping.ts";
 import { listWorkloads } from "../workloads.ts";
 
 function locateNote({ run }: Site, name: string): string {
@@ -91,7 +92,7 @@ export async function requireWayBack(site: Site): Promise<void> {
 
 function identifyFiles(texts: readonly string[]): string {
   const hashes = texts.flatMap((text) => readStamp(text)?.hash ?? []).sort();
-  return checksum(hashes.map((hash) => `${hash}\n`).join("")).replace(/ .*/, "");
+  return String(cksum(hashes.map((hash) => `${hash}\n`).join("")));
 }
 
 function identifyNewFiles({ run }: Site): string {

@@ -3,7 +3,6 @@
 import { layOutRelease } from "../../../../../targets/helm/layout.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { findChart } from "../../../apply/helm/chart.ts";
-import { listContainers } from "../../../apply/kubernetes/checks/pods.ts";
 import { milvusIn } from "../../../cluster/kubernetes/namespace.ts";
 import { Failure } from "../../../cluster/tools.ts";
 import { claimsOf } from "../../../scripts/kubernetes/claims.ts";
@@ -35,14 +34,13 @@ import {
   stopStores,
 } from "../stopping.ts";
 import { findStoppableOwner, prepareSpare } from "../trials.ts";
-import { listMilvus } from "../workloads.ts";
+import { findOtherImages, listMilvus, readTag } from "../workloads.ts";
 import {
   finishUpgrade,
   isUnfinished,
   matchClaims,
   noteUnfinished,
   type Progress,
-  readTag,
 } from "./course.ts";
 import { deleteCopy, deleteSnapshotsOf } from "./deletion.ts";
 import {
@@ -162,21 +160,13 @@ async function prepareCopies(site: Site, task: UpgradeTask): Promise<readonly Co
   return claims;
 }
 
-export async function runsOldVersion(site: Site): Promise<boolean> {
-  return (await listImages(site)).map(readTag).includes(readTag(site.own.image));
-}
-
 async function requireOldVersion(site: Site): Promise<void> {
-  if (await runsOldVersion(site)) return;
-  throw new Failure(
-    `this upgrade starts from ${readTag(site.own.image)}, but Milvus is running a different image`,
-    await listImages(site),
-  );
-}
-
-async function listImages(site: Site): Promise<readonly string[]> {
-  const containers = (await listMilvus(site)).flatMap(({ object }) => listContainers(object));
-  return [...new Set(containers.flatMap(({ image }) => image ?? []))];
+  const images = await findOtherImages(site);
+  if (images)
+    throw new Failure(
+      `this upgrade starts from ${readTag(site.own.image)}, but Milvus is running a different image`,
+      images,
+    );
 }
 
 /** Throws unless the PVC has data, and an earlier copy of it may be replaced. */

@@ -6,7 +6,7 @@ import { lockRefusal } from "../../../apply/locks.ts";
 import { readOnKubernetes } from "../../../apply/procedures/kubernetes.ts";
 import { procedureInNamespace } from "../../../cluster/procedures.ts";
 import { Failure } from "../../../cluster/tools.ts";
-import { claimsOf } from "../../../scripts/kubernetes/claims.ts";
+import { isStoreClaim } from "../../../scripts/kubernetes/claims.ts";
 import type { JobRun } from "../../job.ts";
 import { openSite, type Site } from "../site.ts";
 import { toSuffix, toVersion } from "./record.ts";
@@ -94,11 +94,5 @@ export function readOldFile(site: Site, name: string): string | undefined {
 
 /** Returns a test for the names of the stores' PVCs. */
 export function matchClaims(view: View): (name: string) => boolean {
-  const stems = claimsOf(view);
-  return (name) => stems.includes(name) || stems.includes(name.replace(/-\d+$/, ""));
-}
-
-/** Returns the name and the tag of an image. An admission controller may change the registry, or add a digest. */
-export function readTag(image: string): string {
-  return image.replace(/^.*\/|@.*$/g, "");
+  return (name) => isStoreClaim(view, name);
 }

@@ -1,6 +1,5 @@
 /** Gives the roles the image of the cluster file, one after the other, in the order that Milvus recommends. */
 
-import { listed } from "../../../../base/text/lists.ts";
 import type { RoleComponents } from "../../../../review/changes/platform.ts";
 import { objectsOf } from "../../../apply/kubernetes/applied.ts";
 import { isTerminating, selectPods } from "../../../apply/kubernetes/checks/pods.ts";
@@ -8,7 +7,6 @@ import { commandStep, type Step } from "../../../apply/steps/step.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { componentLabel } from "../../../cluster/kubernetes/ownership.ts";
 import { printObjects } from "../../../cluster/kubernetes/reader.ts";
-import { Failure } from "../../../cluster/tools.ts";
 import { chartDeployments } from "../../../scripts/kubernetes/own-workloads.ts";
 import { isMilvus } from "../../../scripts/kubernetes/workloads.ts";
 import { rolesOf } from "../../../scripts/upgrade/rolling.ts";
@@ -16,7 +14,7 @@ import { handBack } from "../changes.ts";
 import { applyOtherFiles, applyResource, askOwner, runSteps } from "../install.ts";
 import { fieldManager } from "../requests.ts";
 import { type Reference, type Site, waitUntil } from "../site.ts";
-import { awaitWorkloads } from "../stopping.ts";
+import { awaitReady, awaitWorkloads } from "../stopping.ts";
 import { listMilvus } from "../workloads.ts";
 
 const daySeconds = 86_400;
@@ -41,21 +39,8 @@ function chooseLimit({ run: { session } }: Site): number {
 
 /** The operator has the order itself. */
 async function waitForOperator(site: Site): Promise<void> {
-  const { run } = site;
   await applyResource(site);
-
-  const seconds = chooseLimit(site);
-  const isUpdated = async (): Promise<boolean> => {
-    const { waiting, causes = [] } = await run.session.installer.progress();
-    const cause = causes.find(({ isPermanent }) => isPermanent);
-    if (cause) throw new Failure(`${cause.component} can't start: ${cause.reason}`);
-    run.showAmount(waiting.length > 0 ? `waiting for ${listed(waiting)}` : "");
-    return waiting.length === 0;
-  };
-  await waitUntil(site, isUpdated, {
-    seconds,
-    onTimeout: () => new Failure(`timed out after ${seconds} seconds waiting for the operator`),
-  });
+  await awaitReady(site, () => site.run.session.installer.progress(), chooseLimit(site));
 }
 
 async function applyRoles(site: Site): Promise<void> {

@@ -18,8 +18,8 @@ import { installFiles } from "../install.ts";
 import { findObject, type Reference, type Site } from "../site.ts";
 import { listClaims, noteClaims, restoreClaim, verifySpare } from "../spares.ts";
 import { awaitUnused, requireStopped, stopMilvus, stopWorkload } from "../stopping.ts";
-import { listMilvus, requireUnshared } from "../workloads.ts";
-import { deleteTrials, runsOldVersion } from "./copy.ts";
+import { findOtherImages, listMilvus, requireUnshared } from "../workloads.ts";
+import { deleteTrials } from "./copy.ts";
 import { finishUpgrade, isUnfinished, noteUnfinished } from "./course.ts";
 import {
   type CopyRecord,
@@ -94,7 +94,7 @@ async function verifyCopy(site: Site, task: UpgradeTask): Promise<void> {
 async function refuseOutdated(site: Site, { state }: CopyRecord): Promise<void> {
   if (state === "copied")
     throw new Failure("the upgrade was cancelled, so its rollback copy is out of date");
-  if (state === "restored" && !(await runsOldVersion(site)))
+  if (state === "restored" && (await findOtherImages(site)))
     throw new Failure("an earlier rollback already used this copy");
 }
 

@@ -1,7 +1,9 @@
 /** An upgrade that replaces the roles one by one while Milvus runs. It makes a backup instead of a rollback copy. */
 
+import { compareVersions } from "../../../../compiler/catalog/version.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { isComplete } from "../../../apply/kubernetes/rollout.ts";
+import { readImageVersion } from "../../../apply/procedures/state.ts";
 import { milvusIn } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../../cluster/tools.ts";
@@ -11,7 +13,7 @@ import type { Job, JobRun, RollingTask, Stage } from "../../job.ts";
 import { deleteObject } from "../changes.ts";
 import { closeSite } from "../ending.ts";
 import { findObject, requireObject, type Site, waitUntil } from "../site.ts";
-import { listMilvus, listMilvusPods, readMilvusState } from "../workloads.ts";
+import { listAllMilvusPods, listMilvus, readMilvusState, readTag } from "../workloads.ts";
 import {
   adviseNext,
   finishUpgrade,
@@ -21,7 +23,6 @@ import {
   noteUnfinished,
   openUpgradeSite,
   readOldFile,
-  readTag,
 } from "./course.ts";
 import { replaceRoles } from "./roles.ts";
 
@@ -111,17 +112,19 @@ async function rollOut(site: Site): Promise<void> {
   await finishUpgrade(site);
 }
 
-async function cancelRolling(site: Site, { running }: RollingTask): Promise<void> {
+async function cancelRolling(site: Site, { running, from }: RollingTask): Promise<void> {
   const oldTags = running.workloads.filter(isMilvus).map(({ image }) => readTag(image?.text ?? ""));
   const isNew = (object: KubeObject): boolean => {
     const image = milvusIn(object)?.image;
-    return image !== undefined && !oldTags.includes(readTag(image));
+    if (image === undefined || oldTags.includes(readTag(image))) return false;
+    // An evicted pod can be left from before an earlier upgrade.
+    return compareVersions(readImageVersion(image) ?? from, from) >= 0;
   };
   // A container whose image couldn't be pulled has no ID.
   const hasStarted = (pod: KubeObject): boolean =>
     listOf(pod.status?.containerStatuses).some((status) => fieldsOf(status).containerID);
 
-  if ((await listMilvusPods(site)).filter(isNew).some(hasStarted))
+  if ((await listAllMilvusPods(site)).filter(isNew).some(hasStarted))
     throw new Failure(
       "can't cancel, because the new Milvus version has already started and may have changed the data",
       ["Nothing was changed."],
