@@ -3,6 +3,7 @@
  * migration to another project or platform doesn't see the old one. `apply`'s own comparison decides.
  */
 
+import { editedReason, readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { readEnvFiles } from "../../../compiler/project/env-files.ts";
 import {
@@ -45,6 +46,7 @@ export async function refuseHotfixes(
   const lines = [
     ...drift.fields.filter((field) => isHotfix(cluster, field)).map(printField),
     ...(drift.hasAddedFields ? drift.kept : []),
+    ...(procedure.name === "move" ? listAbandonedEdits(cluster) : []),
   ];
   if (lines.length === 0) return;
 
@@ -57,6 +59,15 @@ export async function refuseHotfixes(
       "If the files are newer than the cluster, apply them first. To discard the differences, set OVERWRITE=1.",
     ],
   );
+}
+
+/** The build refuses to replace an edited file, but not to leave one behind in the old folder or for the old target. */
+function listAbandonedEdits({ planned }: ProcedureSession): readonly string[] {
+  return planned.plan.folders
+    .flatMap(({ states }) => states)
+    .filter(({ state, reason }) => state === "kept" && reason === editedReason)
+    .filter(({ before = "" }) => readStamp(before)?.target === "compose")
+    .map(({ path }) => `${path}: ${editedReason}`);
 }
 
 /** Compose also recreates a container for its own reasons, and GitOps tools don't keep kubectl's annotations. */

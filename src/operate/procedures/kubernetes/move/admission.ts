@@ -85,17 +85,35 @@ export interface Replacements {
   readonly statefulSets: readonly KubeObject[];
 }
 
-/** Throws if the server would refuse the new files once the migration has made its replacements. */
-export async function tryNewFiles(
-  site: Site,
+function selectReplaced(
   objects: readonly KubeObject[],
-  { stores, claims, statefulSets }: Replacements,
-): Promise<void> {
+  { stores, claims }: Replacements,
+): readonly KubeObject[] {
   const names = [
     ...stores.flatMap(({ to }) => [referToStore(to), "configmap/data-check"]),
     ...claims.map((name) => `persistentvolumeclaim/${name}`),
   ];
-  const replaced = objects.filter((object) => names.includes(referTo(object)));
+  return objects.filter((object) => names.includes(referTo(object)));
+}
+
+/** Throws if the server would refuse to create what the migration deletes. `objects` are those of the new files. */
+export function tryReplacements(
+  site: Site,
+  objects: readonly KubeObject[],
+  replacements: Replacements,
+): Promise<void> {
+  const created = [...selectReplaced(objects, replacements), ...replacements.statefulSets];
+  return tryCreation(site, "the new objects", created);
+}
+
+/** Throws if the server would refuse the rest of the new files once the migration has made its replacements. */
+export async function tryKeptObjects(
+  site: Site,
+  objects: readonly KubeObject[],
+  replacements: Replacements,
+): Promise<void> {
+  const { statefulSets } = replacements;
+  const replaced = selectReplaced(objects, replacements);
 
   // With its present disks, the server judges whether the rest of such a StatefulSet can change.
   const kept: KubeObject[] = [];
@@ -108,5 +126,4 @@ export async function tryNewFiles(
   }
 
   await tryObjects(site, kept);
-  await tryCreation(site, "the new objects", [...replaced, ...statefulSets]);
 }

@@ -22,7 +22,13 @@ import { installFiles } from "../install.ts";
 import type { Site } from "../site.ts";
 import { deleteSpares, listSpares, nameSpare, readSpareState } from "../spares.ts";
 import { requireStopped, startMilvus, startStores, stopMilvus } from "../stopping.ts";
-import { checkExchanges, type Exchange, tryNewFiles, tryStoreExchange } from "./admission.ts";
+import {
+  checkExchanges,
+  type Exchange,
+  tryKeptObjects,
+  tryReplacements,
+  tryStoreExchange,
+} from "./admission.ts";
 import { prepareMirror, restoreBuckets, saveBuckets } from "./buckets.ts";
 import {
   type ClaimMove,
@@ -109,14 +115,14 @@ export class Migration {
     const site = this.#site;
     const { before, after } = this.#comparison;
     this.#hasBegun = site.lock.isResumed;
+    await site.run.confirmPlan();
 
-    // An interrupted migration may have left a StatefulSet deleted, so that comes back first.
+    // An interrupted migration may have left a StatefulSet deleted, and the checks need it.
     await finishTemplate(site);
     this.#restarters = await checkMilvus(site);
     await checkVersion(site);
     await checkHistory(site);
     await checkStores(site, this.#comparison, this.#copies);
-    await site.run.confirmPlan();
     await announceWorkloads(site);
     await requireSecrets(
       site,
@@ -191,8 +197,9 @@ export class Migration {
     ]);
     await checkExchanges(site, this.#exchanges);
     await checkRestart(site);
-    if (!this.#isManaged())
-      await tryNewFiles(site, this.#objects, { stores, claims, statefulSets });
+    const replacements = { stores, claims, statefulSets };
+    if (!this.#isManaged()) await tryKeptObjects(site, this.#objects, replacements);
+    await tryReplacements(site, this.#objects, replacements);
   }
 
   /** Argo CD or Flux deploys the files of such a cluster, so the migration only writes them. */
