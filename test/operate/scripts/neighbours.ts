@@ -14,3 +14,16 @@ export const runsOf = (scenario) => ({
   endOnFailure: true,
   plugins: [fc.unbiased()],
 });
+
+/** Compose's labels for services of another file and of a project with a similar name, and for one-off containers. */
+export const foreignContainers = [
+  ...["etcd", "minio", "standalone"].flatMap((name) => [
+    ...[`shop-${name}`, `${name}s`, `${name}9-worker`].map((service) => ({
+      project: "a",
+      service,
+      oneoff: "False",
+    })),
+    { project: "a-shop", service: name, oneoff: "False" },
+  ]),
+  ...["etcd", "minio"].map((service) => ({ project: "a", service, oneoff: "True" })),
+];

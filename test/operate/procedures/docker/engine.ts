@@ -28,6 +28,8 @@ export class Engine extends Docker {
   inHelper = ":";
   missingImages: RegExp | undefined;
   starts = 0;
+  /** So many calls of `up --wait` fail, as when Milvus exits while its earlier sessions are still in etcd. */
+  failingStarts = 0;
   snapshot = "";
 
   pathOf(location, ...parts) {
@@ -174,6 +176,10 @@ export class Engine extends Docker {
     if (all.includes("--dry-run"))
       return super.run(["compose", ...all], { ...options, input: text });
     if (words.includes("--no-start")) return "";
+    if (words.includes("--wait") && this.failingStarts > 0) {
+      this.failingStarts -= 1;
+      throw "container a-standalone-1 is unhealthy";
+    }
 
     const wasRunning = this.containers.filter(({ State }) => State.Status === "running");
     const output = super.run(["compose", verb, ...words], {

@@ -36,14 +36,19 @@ const atStep = (step, ...earlier) =>
     prepareStep(server, step);
   });
 
-/** The server before the procedure, its command, and the rows that the last start must find. */
+/** The server before the procedure, its command, the rows that the last start must find, and a colleague's command. */
 const procedures = {
   "an upgrade": [
     () => after(fresh, (server) => server.edit(newer)),
     "milvusc apply --upgrade copy",
     /^5+6+$/,
   ],
-  "a script's upgrade": [() => atStep("upgrade", "copy"), "sh upgrade.sh upgrade", /^56+$/],
+  "a script's upgrade": [
+    () => atStep("upgrade", "copy"),
+    "sh upgrade.sh upgrade",
+    /^56+$/,
+    "sh upgrade.sh delete-copy",
+  ],
   "a cancellation": [() => atStep("cancel", "copy"), "sh upgrade.sh cancel", /^55+$/],
   "a rollback": [() => atStep("rollback", "copy", "upgrade"), "milvusc apply --rollback", /^55+$/],
   "a script's rollback": [
@@ -56,7 +61,7 @@ const procedures = {
     "milvusc apply --delete-copy",
     /^56$/,
   ],
-  "a migration": [() => members, "sh move.sh", /^55+$/],
+  "a migration": [() => members, "sh move.sh", /^55+$/, "sh move.sh back"],
   "a rename": [
     () => beforeMove(plain, program("", "", { name: "b" })),
     "milvusc apply --move",
@@ -73,7 +78,7 @@ const procedures = {
 const changingCall =
   /^docker (?:create|rm|stop|volume (?:create|rm)|run .*:\/to |run .*--entrypoint=sh|compose (?!.*--dry-run).*\b(?:up|exec|down|run --rm) ?)/s;
 
-describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows]) => {
+describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows, rival]) => {
   const testMore = test.skipIf(
     isSample && !["an upgrade", "a rollback", "a migration"].includes(name),
   );
@@ -119,6 +124,21 @@ describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows])
 
   testMore("loses its lock to a second run", patience, () =>
     atEachCall((server, pattern) => server.runWith(command, pattern, () => server.run(command))),
+  );
+
+  test.runIf(rival)("loses its lock to another command", patience, () =>
+    atEachCall((server, pattern) => server.runWith(command, pattern, () => server.run(rival))),
+  );
+
+  testMore("loses its lock to a second run that is killed", patience, () =>
+    atEachCall((server, pattern, number) =>
+      server.runWith(command, pattern, async () => {
+        let left = count - number;
+        server.fault = (call) => (changingCall.test(call) && --left === 0 ? "killed" : undefined);
+        await server.run(command);
+        server.fault = () => undefined;
+      }),
+    ),
   );
 
   testMore("fails, and says whether Milvus runs", patience, () =>

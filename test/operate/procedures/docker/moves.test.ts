@@ -2,7 +2,8 @@
 import { symlinkSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { checksumOf } from "../../../../src/operate/procedures/docker/locations.ts";
+import { finalStopSeconds } from "../../../../src/compiler/emit/steps.ts";
+import { cksum } from "../../../../src/operate/procedures/cksum.ts";
 import { messagesOf } from "../../../support/printed.ts";
 import {
   atStart,
@@ -67,6 +68,7 @@ test.each([
     ({ docker }) => Object.assign(docker, { inHelper: `rm -f ${docker.root}/a_*/rows` }),
   ],
   ["the cluster file has changed", (server) => edit(server, "cluster.mvs", "/new", "/newer")],
+  ["the cluster file has an error", (server) => edit(server, "cluster.mvs", "storage", "stowage")],
   [
     "compose.yaml was edited",
     (server) => edit(server, "deploy/compose.yaml", "retries: 9", "retries: 8"),
@@ -222,6 +224,41 @@ test("a copy is not used if Milvus has run meanwhile", async () => {
   expect([exit, lastLines(said, 4)]).toMatchSnapshot();
 });
 
+test("a Milvus that exits at its first start gets a second one", async () => {
+  const server = simple.copy();
+  server.docker.failingStarts = 1;
+  await server.succeed(move);
+  await expectMoved(server);
+  expect([server.docker.failingStarts, server.docker.read("/new")]).toEqual([0, "55"]);
+});
+
+test("after a script, `apply` accepts the new location and refuses the old one", async () => {
+  const server = await Server.running();
+  await server.succeed("milvusc apply");
+  const old = server.host.files();
+  server.edit(inFolder);
+  await server.milvusc("build --script move.sh");
+  await server.succeed(move, "milvusc apply");
+
+  server.compose("down");
+  server.checkOut(old);
+  await server.fail("milvusc apply");
+  expect([server.isRunning, server.docker.read("a_etcd")]).toEqual([false, "5"]);
+});
+
+test("Milvus gets little time to stop, and its stores their own, also under names of the user", async () => {
+  const names = "service-name standalone search; service-name etcd meta";
+  const server = await beforeMove(program("", names), program("", `${names}; data minio "/new"`));
+  // The mock only writes rows for a service that is named `standalone`.
+  server.docker.write("a_minio", "rows", "5");
+  const [search, meta] = ["search", "meta"].map((name) => server.docker.named(`a-${name}-1`).Id);
+  await server.runWith(move, whileCopying, "killed");
+  expect(server.calls.filter((call) => call.startsWith("docker stop")).slice(0, 2)).toEqual([
+    `docker stop -t ${finalStopSeconds} ${search}`,
+    expect.stringMatching(new RegExp(`^docker stop (?!-t).*${meta}`)),
+  ]);
+});
+
 describe("two runs", () => {
   test("the second names the job, its step, who runs it and since when", async () => {
     const server = simple.copy();
@@ -302,6 +339,18 @@ describe("once the copy is complete", () => {
     await server.succeed("milvusc apply --move");
     await expectMoved(server);
   });
+});
+
+test("a script from two cluster files, which lacks the old hash, finishes a rename that was killed", async () => {
+  const server = await Server.running();
+  const old = server.file("deploy/compose.yaml");
+  server.host.writeFile("old.mvs", plain);
+  server.edit(program("", "", { name: "b" }));
+  await server.milvusc("diff old.mvs cluster.mvs --script move.sh");
+  await server.runWith(move, atStart, "killed");
+  await server.succeed(move);
+  await expectMoved(server);
+  expect(server.file("deploy/compose.old.yaml")).toBe(old);
 });
 
 test("a move that 0.7 began is refused, and its files stay", async () => {
@@ -401,6 +450,69 @@ test("a renamed cluster moves to its new folder, and other clusters and targets 
   ]).toEqual([undefined, before["a/compose/compose.yaml"], "55"]);
 });
 
+test("a script notices an edit in a file that moves to another folder, but not other line endings", async () => {
+  const cluster = (name, port) =>
+    `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client ${port} >\n`;
+  const build = "build cluster.mvs --target compose --out .";
+  const server = new Server(cluster("a", 19530) + cluster("other", 19531));
+  await server.milvusc(build);
+  server.up("a");
+  server.edit(cluster("b", 19530) + cluster("other", 19531));
+  await server.milvusc(`${build} --script move.sh`);
+
+  edit(server, "a/compose.yaml", "retries: 9", "retries: 8");
+  expect(await server.fail(move)).toMatchSnapshot();
+  expect([server.isRunning, server.markers]).toEqual([true, []]);
+
+  edit(server, "a/compose.yaml", "retries: 8", "retries: 9");
+  edit(server, "a/compose.yaml", /\n/g, "\r\n");
+  await server.succeed(move);
+  expect(server.docker.read("b_etcd")).toBe("55");
+});
+
+const inFolders = (etcd, minio) => program("", `data etcd "${etcd}"; data minio "${minio}"`);
+const withKafka = (name) =>
+  `cluster ${name} distributed < milvus 2.6.27; storage kafka(3); target compose { out "deploy" } >`;
+
+test.each([
+  ["stores swap folders", inFolders("/a", "/b"), inFolders("/b", "/a"), "two steps"],
+  ["a folder moves into itself", inFolders("/a", "/b"), inFolders("/a/e", "/b"), "two steps"],
+  ["members keep their names", program("storage etcd(3)"), program("storage etcd(5)"), "two steps"],
+  [
+    "MinIO grows in another project",
+    plain,
+    program("storage minio(4)", "", { name: "b" }),
+    "two steps",
+  ],
+  [
+    "the version changes too",
+    plain,
+    program("", "", { name: "b", version: "2.6.27" }),
+    "two steps",
+  ],
+  ["Kafka gets another identity", withKafka("a"), withKafka("b"), "cluster-name a"],
+  [
+    "a store has no disk",
+    program("storage etcd { disk off }"),
+    program("storage etcd { disk off }, minio(4)"),
+    "use a backup",
+  ],
+  [
+    "the bucket changes too",
+    plain,
+    program("storage minio(4); config { minio.bucketName other }"),
+    "use a backup",
+  ],
+])("there is no script if %s", async (_, before, after, advice) => {
+  const server = new Server(before);
+  await server.milvusc("build");
+  server.edit(after);
+  const { exit, errors } = await server.milvusc("build");
+  expect([exit, errors.replace(/\s+/g, " ")]).toEqual([1, expect.stringContaining(advice)]);
+  await server.milvusc("build --script move.sh");
+  expect(server.file("move.sh")).toBeUndefined();
+});
+
 describe("--delete-copy", async () => {
   const moved = simple.copy();
   await moved.succeed("milvusc apply --move");
@@ -434,7 +546,7 @@ describe("--delete-copy", async () => {
 });
 
 test("the stored checksums are those of `cksum`, with which 0.19 has made them", () => {
-  expect(["", "123456789", "ä\n".repeat(200)].map(checksumOf)).toEqual([
+  expect(["", "123456789", "ä\n".repeat(200)].map(cksum)).toEqual([
     4294967295, 930766865, 2520605975,
   ]);
 });

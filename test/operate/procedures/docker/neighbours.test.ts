@@ -1,6 +1,7 @@
 /** With foreign containers that share our labels, no procedure on Compose stops, replaces or deletes one. */
 import { afterAll, expect, test } from "vitest";
 import { patience } from "../../../generator/runs.ts";
+import { foreignContainers } from "../../scripts/neighbours.ts";
 import {
   beforeMove,
   beforeUpgrade,
@@ -12,17 +13,6 @@ import {
 } from "./server.ts";
 
 afterAll(removeServers);
-
-/** Services of another file and of a project with a similar name, and containers of images that Compose has built. */
-const foreign = ["etcd", "minio", "standalone"].flatMap((name) => [
-  ...[`shop-${name}`, `${name}s`, `${name}9-worker`].map((service) => ({
-    project: "a",
-    service,
-    oneoff: "False",
-  })),
-  { project: "a-shop", service: name, oneoff: "False" },
-]);
-const lookalikes = ["etcd", "minio"].map((service) => ({ project: "a", service, oneoff: "True" }));
 
 test.each([
   [
@@ -48,7 +38,7 @@ test.each([
   ],
 ])("%s", patience, async (_, prepare, run) => {
   const server = await prepare();
-  for (const [index, labels] of [...foreign, ...lookalikes].entries())
+  for (const [index, labels] of foreignContainers.entries())
     server.docker.addOther(`other-${index}`, labels);
   const listOthers = () =>
     structuredClone(server.docker.containers.filter(({ Name }) => Name.startsWith("/other-")));

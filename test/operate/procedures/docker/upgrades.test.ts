@@ -93,7 +93,27 @@ test("the script only fits the cluster file that it was written for", async () =
   const server = fresh.copy();
   server.edit(program("standalone { memory 6Gi }"));
   expect(await server.fail("sh upgrade.sh copy")).toMatchSnapshot();
-  expect([server.isRunning, (await server.run("sh upgrade.sh upgrades")).exit]).toEqual([true, 2]);
+  expect(server.isRunning).toBe(true);
+});
+
+test.each(["", " cpoy", " copy cpoy"])("`sh upgrade.sh%s` runs nothing", async (words) => {
+  const server = fresh.copy();
+  expect([(await server.run(`sh upgrade.sh${words}`)).exit, server.calls]).toEqual([2, []]);
+});
+
+test("the plan of `apply` says how to go back if the upgrade fails", async () => {
+  const server = fresh.copy();
+  server.edit(newer);
+  const said = await server.succeed("milvusc apply --upgrade copy --dry-run");
+  expect(linesWith(said, "--rollback")).toMatchSnapshot();
+});
+
+test("another checkout replaces the copy of a cancelled upgrade with one that has all rows", async () => {
+  const server = copied.copy();
+  await runSteps(server, "cancel");
+  server.checkOut(fresh.host.files());
+  await runSteps(server, "copy");
+  expect(copiedRowsOf(server)).toBe("55");
 });
 
 test("a volume with other files is not taken for a copy", async () => {

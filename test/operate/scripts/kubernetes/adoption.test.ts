@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { lastLineOf } from "../../../support/printed.ts";
+import { foreignContainers } from "../neighbours.ts";
 import { beforeAdoption, onCompose } from "./compose.ts";
 import { at, long, program } from "./team.ts";
 
@@ -37,3 +38,43 @@ test("check, a broken stream, back, and a kill after the copy", long, async () =
   const old = readFileSync(join(folder, "deploy/compose.old.yaml"), "utf8");
   expect(existsSync(join(folder, "deploy", /file: (data-check[\w.]+)/.exec(old)[1]))).toBe(true);
 });
+
+test("containers that share our labels are neither stopped nor deleted", long, async () => {
+  const { team, folder } = await beforeAdoption();
+  const { docker } = team;
+  for (const [index, labels] of foreignContainers.entries()) {
+    const pairs = Object.entries(labels).map(([key, value]) => [
+      `com.docker.compose.${key}`,
+      value,
+    ]);
+    docker.add(`other-${index}`, Object.fromEntries(pairs));
+  }
+  const others = structuredClone(
+    docker.containers.filter(({ Name }) => Name.startsWith("/other-")),
+  );
+
+  await team.run(folder, "sh move.sh", at(/^exec -i .*\nunpack/s, "refused"));
+  await team.succeed(folder, "sh move.sh back");
+  await team.succeed(folder, "sh move.sh");
+  expect(docker.containers).toEqual(others);
+});
+
+test(
+  "each drive of MinIO goes to the pod with its number, and each member of etcd gets the snapshot",
+  long,
+  async () => {
+    const { team, folder } = await beforeAdoption(
+      "etcd(3), woodpecker, minio(4) { sync on; heal on }",
+    );
+    await team.succeed(folder, "sh move.sh");
+    const rowsIn = (store, length) =>
+      Array.from({ length }, (_, number) => team.cluster.pvc(`data-${store}-${number}`).rows);
+    expect(rowsIn("minio", 4)).toEqual([
+      "minio-0 rows",
+      "minio-1 rows",
+      "minio-2 rows",
+      "minio-3 rows",
+    ]);
+    expect(rowsIn("etcd", 3)).toEqual(["etcd-0 rows", "etcd-0 rows", "etcd-0 rows"]);
+  },
+);

@@ -160,10 +160,10 @@ export class Cluster {
         ? { kind: "ReplicaSet", name: `${metadata.name}-5d8f7c` }
         : { kind, name: metadata.name, uid: metadata.uid };
 
-    const claimName = `data-${name}`;
-    if (volumeClaimTemplates && !this.pvc(claimName))
-      this.create({ ...volumeClaimTemplates[0], metadata: { name: claimName } });
-    const volumes = volumeClaimTemplates
+    const [claim] = volumeClaimTemplates ?? [];
+    const claimName = `${claim?.metadata.name}-${name}`;
+    if (claim && !this.pvc(claimName)) this.create({ ...claim, metadata: { name: claimName } });
+    const volumes = claim
       ? [{ name: "data", persistentVolumeClaim: { claimName } }]
       : template.spec.volumes;
 
@@ -215,7 +215,9 @@ export class Cluster {
   #runTask(pod) {
     const task = /\w+/.exec(pod.spec.containers[0].command[2].trimEnd().split("\n").at(-1))[0];
     const [from, to] = [this.volumeOf(pod, "from"), this.volumeOf(pod, "to")];
-    const drives = this.all("persistentvolumeclaim").filter((pvc) => /minio-\d$/.test(keyOf(pvc)));
+    const drives = this.all("pod")
+      .filter((server) => server.isOwned && /minio-\d$/.test(keyOf(server)))
+      .map((server) => this.volumeOf(server, "data"));
     const canMount = claimsOf(pod).every((name) => this.pvc(name) && !this.#isInUse(name));
     const fault =
       !canMount || (task === "copy" && to.rows) ? { reason: "Error" } : this.podFault(task, pod);

@@ -54,7 +54,7 @@ class Project extends Docker {
       return JSON.stringify({ name: this.project, services });
     }
     if (words[1] === "run") return this.#startProbe(words);
-    if (words[1] === "down" || words.includes("--no-start")) return "";
+    if (words[1] === "down" || words[1] === "exec" || words.includes("--no-start")) return "";
     return this.run(words, {});
   }
 
@@ -69,7 +69,8 @@ class Project extends Docker {
 
   #startProbe(words) {
     const service = words.at(-1);
-    const Destination = { etcd: "/etcd", minio: "/data" }[service] ?? "/var/lib/milvus";
+    const Destination =
+      { etcd: "/etcd", minio: "/data" }[service.replace(/-\d$/, "")] ?? "/var/lib/milvus";
     const Mounts = [{ Type: "volume", Name: `a_${service}`, Destination }];
     this.add(`probe-${this.count}`, { "milvusc.helper": this.project }, { Mounts });
     return this.containers.at(-1).Id;
@@ -77,7 +78,7 @@ class Project extends Docker {
 }
 
 /** Returns a team whose Milvus runs on Compose, and a checkout with move.sh. The namespace has only neighbours. */
-export async function beforeAdoption() {
+export async function beforeAdoption(stores = "etcd, minio") {
   const team = await Team.with(program(), true);
   const { cluster } = team;
   for (const key of cluster.objects.keys()) if (key !== "namespace/a") cluster.objects.delete(key);
@@ -85,7 +86,8 @@ export async function beforeAdoption() {
   cluster.settle();
   team.rows = "";
 
-  const folder = await team.move(program(), onCompose);
+  const text = program("", stores);
+  const folder = await team.move(text, text.replace("k8s", "compose"));
   team.docker = new Project();
   team.docker.answer(["compose", "up"], join(folder, "deploy"));
   return { team, folder };

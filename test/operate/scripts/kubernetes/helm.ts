@@ -9,7 +9,7 @@ import { workload } from "./neighbours.ts";
 const options = Object.fromEntries(
   "namespace version destination api-versions timeout repo f o"
     .split(" ")
-    .map((name) => [name, { type: "string" }]),
+    .map((name) => [name, { type: "string", multiple: name === "f" }]),
 );
 
 const claim = (name, { size, storageClass }) => ({
@@ -41,9 +41,14 @@ function role(component, image, claimName) {
 
 const distributedRoles = ["mixcoord", "streamingnode", "querynode", "datanode", "proxy"];
 
-function milvusObjects({ image: { all }, cluster, standalone }) {
+function milvusObjects({ image: { all }, cluster, standalone, queryNode }) {
   const image = `${all.repository}:${all.tag}`;
-  if (cluster.enabled) return distributedRoles.map((component) => role(component, image));
+  if (cluster.enabled) {
+    const roles = distributedRoles.map((component) => role(component, image));
+    // With a negative number, the chart leaves the replicas to an autoscaler.
+    if (queryNode?.replicas < 0) delete roles[distributedRoles.indexOf("querynode")].spec.replicas;
+    return roles;
+  }
 
   const milvus = role("standalone", image, "a-milvus");
   milvus.spec.template.spec.containers[0].resources = standalone.resources;
@@ -54,11 +59,20 @@ function storeObjects({ etcd, minio }) {
   const members = workload("StatefulSet", "a-etcd", { "app.kubernetes.io/instance": "a" });
   members.spec.volumeClaimTemplates = [claim("data", etcd.persistence)];
 
-  return [
-    claim("a-minio", minio.persistence),
-    workload("Deployment", "a-minio", { release: "a" }, { claimName: "a-minio" }),
-    members,
-  ];
+  return [...minioObjects(minio), members];
+}
+
+function minioObjects({ mode, replicas, persistence }) {
+  const labels = { release: "a" };
+  if (mode !== "distributed")
+    return [
+      claim("a-minio", persistence),
+      workload("Deployment", "a-minio", labels, { claimName: "a-minio" }),
+    ];
+
+  const servers = workload("StatefulSet", "a-minio", labels);
+  Object.assign(servers.spec, { replicas, volumeClaimTemplates: [claim("export", persistence)] });
+  return [servers];
 }
 
 /** A parent chart has the values below `milvus`. */
@@ -141,7 +155,9 @@ export function helm(cluster, args, folder, input = "") {
   }
 
   readFileSync(resolve(folder, chart));
-  const values = parse(flags.f === "-" ? input : readFileSync(resolve(folder, flags.f), "utf8"));
+  const values = flags.f
+    .map((file) => parse(file === "-" ? input : readFileSync(resolve(folder, file), "utf8")))
+    .reduce(merged);
   if (verb === "template") return manifestOf(values);
   // Helm 4 notices foreign objects only when it is too late.
   if (flags.output) return JSON.stringify({ manifest: manifestOf(values) });

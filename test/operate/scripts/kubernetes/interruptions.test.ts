@@ -165,3 +165,44 @@ describe.each(await sampleOf(Object.entries(clusters), 2))("%s", (_, [text, inst
     }
   });
 });
+
+const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } };';
+const rolling = "--upgrade rolling";
+const rollingClusters = [
+  ["k8s", Team.with],
+  ["helm", Team.withChart],
+  ["operator", Team.withOperator],
+];
+
+describe.each(await sampleOf(rollingClusters, 3))("a rolling upgrade on %s", (target, install) => {
+  const text = chart(target, `distributed < mixcoord x2; ${backup}`);
+
+  test.each([
+    ["is killed, and runs again", () => "killed afterwards", rolling],
+    ["is killed, and is cancelled", () => "killed afterwards", rollback],
+    [
+      "loses its lock to a second run",
+      (team) => succeed(team, text, rolling, undefined, `TAKE_OVER=${team.lock?.run} `),
+      rolling,
+    ],
+  ])("%s", long, async (_, interrupt, next) => {
+    const team = await install(text);
+    const reset = team.cluster.save();
+    const changes = (await succeed(team, text, rolling)).filter(isChange);
+    for (const number of await sampleOf([...changes.keys()], 20)) {
+      reset();
+      await run(
+        team,
+        text,
+        rolling,
+        atChange(number, () => interrupt(team)),
+      );
+      if (next === rollback && !team.lock?.unfinished) continue;
+
+      await succeed(team, text, next);
+      if (team.lock && !team.lock.unfinished) team.cluster.delete("configmap/milvusc-lock-a");
+      expectCluster(team, next === rolling ? "2.6.27" : "2.6.26");
+      expect(team.cluster.stopped.size).toBe(0);
+    }
+  });
+});

@@ -6,7 +6,7 @@
 import { describe, expect, test } from "vitest";
 import { drawFrom, isSample } from "../../../generator/runs.ts";
 import { beforeAdoption } from "./compose.ts";
-import { fastEtcd, program, Team } from "./team.ts";
+import { at, fastEtcd, program, Team } from "./team.ts";
 
 const move = "milvusc apply --yes --move";
 const patience = { timeout: 3_600_000 };
@@ -16,10 +16,10 @@ async function onManifests(after) {
   return { team, folder: await team.clone(after, program()) };
 }
 
-async function onHelm() {
-  const [before, after] = [program(), program("storage-class minio fast")].map((text) =>
-    text.replace("k8s", "helm"),
-  );
+const fourServers = program("", "woodpecker, etcd, minio(4) { sync on; heal on }");
+
+async function onHelm(edited) {
+  const [before, after] = [program(), edited].map((text) => text.replace("k8s", "helm"));
   const team = await Team.withChart(before);
   return { team, folder: await team.clone(after, before) };
 }
@@ -48,16 +48,21 @@ const migrations = {
     () => onManifests(program("", "etcd(3), minio")),
     expectReplicas("etcd", 3),
   ],
-  "more replicas of MinIO": [
-    () => onManifests(program("", "woodpecker, etcd, minio(4) { sync on; heal on }")),
-    expectReplicas("minio", 4),
-  ],
+  "more replicas of MinIO": [() => onManifests(fourServers), expectReplicas("minio", 4)],
   "another class with Helm": [
-    onHelm,
+    () => onHelm(program("storage-class minio fast")),
     ({ cluster, lock }) => {
       expect([cluster.objects.has("pod/a-milvus-standalone-0"), lock]).toEqual([true, undefined]);
       const moved = { rows: "minio rows", spec: { storageClassName: "fast" } };
       expect(cluster.pvc("a-minio")).toMatchObject(moved);
+    },
+  ],
+  "more replicas of MinIO with Helm": [
+    () => onHelm(fourServers),
+    ({ cluster, lock }) => {
+      expect([cluster.objects.has("pod/a-milvus-standalone-0"), lock]).toEqual([true, undefined]);
+      const drives = [0, 1, 2, 3].map((number) => cluster.pvc(`export-a-minio-${number}`).rows);
+      expect(drives).toEqual(Array(4).fill("minio rows"));
     },
   ],
   "from Compose": [
@@ -118,6 +123,7 @@ test("each member of etcd is restored under its own name", patience, async () =>
     const team = await Team.with(before);
     const { requests } = await team.succeed(await team.clone(after, before), move);
     team.expectRunning();
+    expect(team.cluster.objects.has("poddisruptionbudget/etcd")).toBe(after === three);
     return requests.find((request) => request.includes("milvusc/receiving"));
   }
 
@@ -127,4 +133,42 @@ test("each member of etcd is restored under its own name", patience, async () =>
   expect(await readReceiver(three, one)).toContain(
     '"--initial-cluster=$(POD_NAME)=http://localhost:2380"',
   );
+});
+
+test(
+  "the chart's MinIO gets the new network policies before its buckets are read",
+  patience,
+  async () => {
+    const { team, folder } = await onHelm(fourServers);
+    const { requests } = await team.succeed(folder, move);
+    const policies = requests.findIndex((request) =>
+      /^apply -f - (?!--dry-run).*"NetworkPolicy"/s.test(request),
+    );
+    expect(policies).toBeGreaterThan(0);
+    expect(policies).toBeLessThan(
+      requests.findIndex((request) => request.includes("check_users http")),
+    );
+  },
+);
+
+test("a migration goes on while the StatefulSet of Milvus itself is gone", patience, async () => {
+  const [before, after] = ["", "storage-class standalone fast"].map((setting) =>
+    program(setting, "rocksmq, etcd, minio"),
+  );
+  const team = await Team.with(before);
+  team.cluster.pvc("data-standalone-0").rows = "queued rows";
+  const folder = await team.clone(after, before);
+  await team.run(
+    folder,
+    move,
+    at(/^delete --raw \S*statefulsets\/standalone /, "killed afterwards"),
+  );
+  expect(team.cluster.objects.has("statefulset/standalone")).toBe(false);
+
+  await team.succeed(folder, move);
+  team.expectRunning();
+  expect(team.cluster.pvc("data-standalone-0")).toMatchObject({
+    rows: "queued rows",
+    spec: { storageClassName: "fast" },
+  });
 });

@@ -257,7 +257,8 @@ const verbs = {
     const annotations = Object.fromEntries(
       pairs.map((pair) => (pair.includes("=") ? pair.split(/=(.*)/s) : [pair.slice(0, -1), null])),
     );
-    for (const key of keysOf(request)) request.cluster.patch(key, { metadata: { annotations } });
+    const keys = request.flags.f ? request.objects.map(keyOf) : keysOf(request);
+    for (const key of keys) request.cluster.patch(key, { metadata: { annotations } });
   },
   delete({ cluster, words, flags, objects }) {
     if ("dry-run" in flags) return;

@@ -81,6 +81,30 @@ test("a quota without room for each new member", long, async () => {
   );
 });
 
+test("a quota without memory for each new member", long, async () => {
+  const team = await Team.with();
+  const [hard, used] = ["8Gi", "7Gi"].map((memory) => ({ "limits.memory": memory }));
+  team.cluster.create({
+    kind: "ResourceQuota",
+    metadata: { name: "q" },
+    spec: { hard },
+    status: { used },
+  });
+  const folder = await team.move(program("", "etcd(3), minio"));
+  expect(await expectRefusal(team, folder)).toMatch(/"limits.memory" to 8Gi, .* 9Gi\b/s);
+});
+
+test("under Argo CD, no permission to create a StatefulSet again", long, async () => {
+  const team = await Team.with();
+  const annotations = { "argocd.argoproj.io/tracking-id": "prod:apps/StatefulSet:a/standalone" };
+  team.cluster.patch("statefulset/standalone", { metadata: { annotations } });
+  await team.fail(await team.move(), "SUSPENDED=1 sh move.sh", (request) =>
+    /^create .*"kind":"StatefulSet","metadata"/s.test(request) ? "refused" : undefined,
+  );
+  expect(team.cluster.stopped.size).toBe(0);
+  team.expectRunning();
+});
+
 test("a policy that would refuse the next pod of Milvus", long, async () => {
   const team = await Team.with();
   const refusal = at(/^create.*"name":"standalone-dry-run"/s, "refused");

@@ -1,6 +1,8 @@
 /** The scripts for the chart and for the operator. As in all tests of this folder, no neighbour may change. */
 
-import { expect, test } from "vitest";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
 import { at, long, Team } from "./team.ts";
 
 const program = (settings = "", statements = "") =>
@@ -101,4 +103,69 @@ test("an upgrade waits for an operator that calls the stopped Milvus ready", lon
   expect([looks >= 8, milvusOf(team).replicas]).toEqual([true, 1]);
   const { annotations } = cluster.get("deployment/a-milvus-standalone").metadata;
   expect(annotations).not.toHaveProperty(["milvusc/stopped-for"]);
+});
+
+describe("with a passwords file", () => {
+  const withFile = (settings = "") =>
+    program(`passwords "../passwords.yaml" minio.secretKey; ${settings}`);
+  const providePassword = (folder, password) =>
+    writeFileSync(join(folder, "passwords.yaml"), `minio: {secretKey: "${password}"}\n`);
+
+  async function install() {
+    const team = await Team.withChart(withFile());
+    team.cluster.release.minio.secretKey = "test-password-1";
+    return team;
+  }
+
+  test(
+    "an upgrade and its rollback pass the file to Helm, and don't begin without it",
+    long,
+    async () => {
+      const team = await install();
+      const folder = await team.upgrade(withFile());
+      await team.fail(folder, "sh copy.sh");
+      // biome-ignore lint/suspicious/noTemplateCurlyInString: a placeholder of envsubst
+      providePassword(folder, "${KEY}");
+      await team.fail(folder, "sh copy.sh");
+      expect(team.cluster.stopped.size).toBe(0);
+
+      providePassword(folder, "test-password-1");
+      for (const step of ["copy", "next"]) await team.succeed(folder, `sh ${step}.sh`);
+      const readRelease = ({ image, minio } = team.cluster.release) => [
+        image.all.tag,
+        minio.secretKey,
+      ];
+      expect(readRelease()).toEqual(["v2.6.27", "test-password-1"]);
+
+      await team.fail(await team.upgrade(withFile()), "sh rollback.sh");
+      expect([milvusOf(team).replicas, team.lock]).toEqual([1, undefined]);
+      await team.succeed(folder, "sh rollback.sh");
+      expect(readRelease()).toEqual(["v2.6.26", "test-password-1"]);
+    },
+  );
+
+  test("so does a migration", long, async () => {
+    const team = await install();
+    const folder = await team.move(withFile("storage-class minio fast"), withFile());
+    await team.fail(folder, "sh move.sh");
+    expect(team.cluster.stopped.size).toBe(0);
+
+    providePassword(folder, "test-password-1");
+    await team.succeed(folder, "sh move.sh");
+    expect(team.cluster.release.minio).toMatchObject({
+      secretKey: "test-password-1",
+      persistence: { storageClass: "fast" },
+    });
+  });
+});
+
+test("an upgrade starts a role again that scales by itself", long, async () => {
+  const text = program().replace(
+    "standalone <",
+    "distributed < querynode x2..8 { cpu 1; stop-timeout 1m };",
+  );
+  const team = await Team.withChart(text);
+  const folder = await team.upgrade(text);
+  for (const step of ["copy", "next"]) await team.succeed(folder, `sh ${step}.sh`);
+  expect(team.cluster.get("deployment/a-milvus-querynode").spec.replicas).toBe(2);
 });

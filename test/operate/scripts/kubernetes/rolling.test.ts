@@ -98,3 +98,64 @@ test("a rolling upgrade is over only when it has finished, and Milvus runs", lon
   team.cluster.settle();
   await team.fail(folder, "sh clean.sh");
 });
+
+test("it can't be cancelled after a pod of the new version was evicted", long, async () => {
+  const { team, folder } = await prepare("k8s");
+  const { cluster } = team;
+  function evict(version) {
+    const { isOwned, ...pod } = structuredClone(cluster.get("pod/mixcoord-0"));
+    pod.metadata.name = "mixcoord-evicted";
+    pod.spec.containers[0].image = `milvusdb/milvus:v${version}`;
+    pod.status = {
+      phase: "Failed",
+      containerStatuses: [
+        { name: "mixcoord", containerID: "containerd://1", ready: false, restartCount: 0 },
+      ],
+    };
+    cluster.objects.set("pod/mixcoord-evicted", pod);
+  }
+  await team.succeed(folder, "sh save.sh");
+  await team.run(folder, "sh next.sh", at(replacingQueryNodes, "refused"));
+
+  evict("2.6.27");
+  await team.fail(folder, "sh cancel.sh");
+  expect(versionsOf(team)).toHaveLength(2);
+
+  evict("2.6.25");
+  await team.succeed(folder, "sh cancel.sh");
+  expect(versionsOf(team)).toEqual(["2.6.26"]);
+});
+
+test("the groups of a role are replaced together", long, async () => {
+  const groups = `group hot { querynode x2 }; group cold { querynode }; ${backup}`;
+  const { team, folder } = await prepare("k8s", groups);
+  await team.succeed(folder, "sh save.sh");
+  const { requests } = await team.succeed(folder, "sh next.sh");
+  const replacement = requests.find((request) =>
+    /^apply -f - \{.*"name":"querynode-hot".*"replicas"/s.test(request),
+  );
+  expect(
+    replacement.match(/(?<="Deployment","metadata":\{"namespace":"a","name":")[\w-]+/g).sort(),
+  ).toEqual(["querynode-cold", "querynode-hot"]);
+});
+
+test(
+  "no role is replaced while that would undo a hotfix, or while another run has the lock",
+  long,
+  async () => {
+    const { team, folder } = await prepare("k8s");
+    await team.succeed(
+      folder,
+      "sh save.sh",
+      at(/^create job /, async () => {
+        for (const step of ["save", "cancel", "clean"]) await team.fail(folder, `sh ${step}.sh`);
+      }),
+    );
+
+    team.cluster.patch("deployment/proxy", {
+      spec: { template: { spec: { terminationGracePeriodSeconds: 7 } } },
+    });
+    await team.fail(folder, "sh next.sh");
+    expect([versionsOf(team), team.lock]).toEqual([["2.6.26"], undefined]);
+  },
+);

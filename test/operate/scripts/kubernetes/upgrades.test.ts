@@ -168,3 +168,21 @@ test.each(["persistentvolumeclaim", "volumesnapshot"])(
     expect(cluster.get("pod/standalone-0").spec.containers[0].image).toContain("2.6.27");
   },
 );
+
+test(
+  "a script uses the context of the cluster file, unless CONTEXT names another",
+  long,
+  async () => {
+    const text = program('context "me@prod"');
+    const team = await Team.with(text);
+    const folder = await team.upgrade(text);
+    for (const [variable, context] of [
+      ["", "me@prod"],
+      ["CONTEXT=me@test ", "me@test"],
+    ]) {
+      const { requests } = await team.succeed(folder, `${variable}sh upgrade.sh check`);
+      const contexts = requests.map((request) => /--context[ =](\S+)/.exec(request)?.[1]);
+      expect([...new Set(contexts)]).toEqual([context]);
+    }
+  },
+);
