@@ -62,8 +62,8 @@ const subcommandsWithoutRow = ["get", "api-versions", "kustomize", "rollout"];
 export function permissionsPage(): string {
   return page([
     "# Kubernetes permissions\n<!-- keywords: permissions, RBAC, rights, forbidden -->",
-    "milvusc runs `kubectl` and `helm` with your own credentials, and ignores your kuberc preferences. If your login " +
-      "prompts you, `apply`, `destroy` and `doctor` let you log in first.",
+    "milvusc runs `kubectl` and `helm` with your own credentials, and ignores your kuberc preferences. If kubectl asks " +
+      "you to log in, `apply`, `destroy` and `doctor` wait for that.",
     "## status and logs",
     "The built-in `view` role in the cluster's namespace is enough. To hide the values of the pods' Secrets, `logs` " +
       "also needs `get` on `secrets`. Without it, `logs` prints a note, and only hides the values that the log " +

@@ -26,19 +26,15 @@ const guides: Readonly<Record<string, string>> = {
   "expired-certificate": "../configure/tls.md#renew-a-certificate",
   "healing-member": healing,
   "incomplete-objects": healing,
-  "lost-etcd-member": "../operate/lost-node.md",
   "missing-autostart": reboot,
   "missing-linger": reboot,
   "public-root-password": "../operate/passwords.md#change-the-root-password",
-  "refused-start": "data-check.md#if-the-check-stops-milvus",
-  "shadowed-store": "common-errors.md#get-data-back-from-an-applications-store",
   "unenforced-policies": "../deploy/network-policies.md#enforce-the-network-policies",
   "unfinished-procedure": "../operate/teams.md#unlock-a-cluster",
   "unsafe-woodpecker-store": "../operate/drain.md#woodpecker-on-several-replicas",
-  "unsynced-folder": "../operate/power-cuts.md#sync-with-a-mount-option-instead",
 };
 
-/** A reader only meets these in a report, which has their cause and fix. */
+/** Only a report can tell these apart, and it has their cause and fix. */
 const onlyInReports = [
   "crowded-pods",
   "drifted-pod",
@@ -47,7 +43,6 @@ const onlyInReports = [
   "failed-write",
   "failing-client",
   "foreign-policy",
-  "low-room",
   "rejected-login",
   "repeated-error",
   "unapplied-change",
@@ -77,12 +72,12 @@ export function troubleshootingPage(): string {
       exits.sort(([one = ""], [other = ""]) => exitCodeIn(one) - exitCodeIn(other)),
     ),
     "## Causes and fixes",
-    ...systemRules.filter((rule) => !isOnlyInReports(rule)).flatMap(section),
+    ...systemRules
+      .filter((rule) => !isOnlyInReports(rule))
+      .flatMap((rule) => [...describeProblem(rule), ...describeFix(rule)]),
     "## Other findings of `milvusc doctor`",
     "The report explains these, and so does `milvusc explain CODE`.",
-    ...systemRules
-      .filter(isOnlyInReports)
-      .flatMap(({ code, summary }) => [`### ${code}`, sentence(summary)]),
+    ...systemRules.filter(isOnlyInReports).flatMap(describeProblem),
   ]);
 }
 
@@ -94,26 +89,24 @@ function exitCodeIn(symptom: string): number {
   return Number(/\d+/.exec(symptom)?.[0]);
 }
 
-function section(rule: SystemRule): readonly string[] {
-  const { code, summary, symptoms, help } = rule;
+function describeProblem({ code, summary, symptoms }: SystemRule): readonly string[] {
   const messages = signatures.filter((signature) => signature.code === code);
   // The table at the top has the exit codes.
   const signs = symptoms.filter((symptom) => !isExitCode(symptom));
 
   return [
     `### ${code}`,
-    `${sentence(summary)}${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
+    `${escaped(capitalize(summary))}.${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
     ...[...Map.groupBy(messages, ({ from }) => printers[from])].map(
       ([printer, printed]) => `${printer}: ${printed.map(quoteMessage).join("; ")}.`,
     ),
-    ...(code in guides
-      ? [`See [the cause and the fix](${guides[code]}).`]
-      : [`**Cause.** ${escaped(explanationOf(rule) ?? "")}`, `**Fix.** ${escaped(help)}`]),
   ];
 }
 
-function sentence(summary: string): string {
-  return `${escaped(capitalize(summary))}.`;
+function describeFix(rule: SystemRule): readonly string[] {
+  const guide = guides[rule.code];
+  if (guide !== undefined) return [`See [the cause and the fix](${guide}).`];
+  return [`**Cause.** ${escaped(explanationOf(rule) ?? "")}`, `**Fix.** ${escaped(rule.help)}`];
 }
 
 function quoteMessage({ text }: Signature): string {
