@@ -123,6 +123,22 @@ test.each(statements)("the starter file builds with the quickstart's `%s`", asyn
   expect(exit, errors).toBe(0);
 });
 
+const additions = [...page.matchAll(/ \| `(.*)` \|$/gm)].map(([, statement]) => statement);
+
+test.each(additions)(
+  "a cluster with authentication accepts the README's `%s`",
+  async (addition) => {
+    const text = `cluster a standalone <
+  milvus 2.6.28
+  authorization on { root generated secret root }
+  ${addition.includes("identity") ? 'external s3 "s3.amazonaws.com:443" { bucket vectors }' : ""}
+  ${addition}
+>`;
+    const checked = await milvusc(["check", "--strict", "."], { files: { "cluster.mvs": text } });
+    expect(checked.exit, checked.errors).toBe(0);
+  },
+);
+
 test("the README shows the real error for its dangerous change", async () => {
   const session = blocksIn("console").find((text) => text.startsWith("$ milvusc build"));
   const [line, command] = /^\$ (.*)/.exec(session);
