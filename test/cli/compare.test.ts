@@ -1,6 +1,5 @@
 /** `milvusc compare`: two clusters side by side. */
 
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { products } from "../../src/compiler/catalog/products.ts";
 import { survivedDrives } from "../../src/compiler/catalog/stores/object-stores.ts";
@@ -22,14 +21,18 @@ async function compared(one: string, other = one) {
   return JSON.parse(output);
 }
 
-test("the manual shows the table of its program", async () => {
-  const page = readFileSync("docs/configure/sizes.md", "utf8");
-  const [, program, line, table] =
-    /```mvs\n(cluster small .*?)```.*?`milvusc compare (.*?)`.*?\n\n(\|.*?\n)(?:\n|$)/s.exec(page);
-  expect(await compare(line.split(" "), { "rag.mvs": program })).toMatchObject({
-    exit: 0,
-    output: table,
-  });
+test("as Markdown, it compares a standalone instance with a distributed cluster", async () => {
+  const designs = `cluster small standalone < milvus 2.6.28; workload { vectors 1M; dim 768 } >
+cluster large distributed <
+  milvus 2.6.28
+  workload { vectors 10M; dim 768 }
+  storage kafka(3) { disk 96Gi }, etcd(3), minio(4)
+  mixcoord x2; proxy x2; streamingnode x2
+>`;
+  const words = ["rag.mvs#small", "rag.mvs#large", "--target", "k8s", "--format", "markdown"];
+  const { exit, output } = await compare(words, { "rag.mvs": designs });
+  expect(exit).toBe(0);
+  expect(output).toMatchSnapshot();
 });
 
 describe("as text", () => {

@@ -32,9 +32,6 @@ const omissions = [
   /(?<=^To migrate, run[^\n]*\n).*/ms,
   // The progress of the first `apply`.
   /(?<=^Cluster .* new cluster\n.*--wait\n)\n.*?(?=^Milvus is ready)/ms,
-  // Around the proof and the last lines of `import`.
-  /^warning\[joined-store\].*?(?=^Same data)/ms,
-  /^ {2}published ports:.*?(?=^created cluster)/ms,
   // The progress of a backup or a restore.
   /(?:^\[\d+:\d\d\] Step .*\n)+/m,
   // The doctor's list of questions.

@@ -19,6 +19,10 @@ export const duplicateProject = defineWorkspaceRule({
   why:
     "Containers and volumes are named after the project, so starting one " +
     "cluster will replace the other and use its data.",
+  background:
+    "If both clusters have a `host`, milvusc compares the hosts and ignores the contexts. Two contexts named " +
+    "`default` don't count as the same, because every machine has one. If only one of the clusters ever runs, " +
+    "accept this error with `allow`, which doesn't work for two clusters with the same `host`.",
   help: "Give each cluster its own `project` in `target compose`.",
   dataWarning: dataWarnings.otherProject,
   source: "compose-spec/compose-spec 04-version-and-name.md",

@@ -147,6 +147,12 @@ export const knownDataLoss = defineRule({
   severity: "warning",
   summary: "this version of Milvus or of a data store has a bug that can lose data",
   why: "The data store keeps looking healthy, so you only notice the loss when Milvus can't load a collection.",
+  background:
+    "etcd's bugs are rare, and only affect several members. Before 3.5.23, etcd can corrupt a member that you " +
+    "defragment while it's catching up. Before 3.5.28, it can return outdated values after a member has paused. " +
+    "Before 3.5.35, it can lose a member if the power fails while that member is catching up. With `compose` " +
+    "and `k8s`, several members run 3.5.35, and a single etcd runs the version that your Milvus was released " +
+    "with. Helm and the operator run their chart's image, and milvusc knows of no such image with the fixes.",
   help: "Make a backup, and then upgrade to a version that has the fix.",
   source:
     "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340; " +

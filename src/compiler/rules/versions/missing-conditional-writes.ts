@@ -38,6 +38,10 @@ export const missingConditionalWrites = defineRule({
   severity: "error",
   summary: "Woodpecker uses an object store that doesn't support conditional writes",
   why: "Without conditional writes, this Milvus version panics at startup.",
+  background:
+    "Milvus 2.6.0 to 2.6.7 exit on every start with `CheckIfConditionWriteSupport failed`. Milvus 2.6.8 to 2.6.23 " +
+    "try for about a minute, and then use locks in etcd. Later versions don't start until you set " +
+    "`woodpecker.logstore.fencePolicy.conditionWrite` to `disable`.",
   help: `Use MinIO ${least} or later.`,
   source: "zilliztech/woodpecker#54; milvus-io/web-content v3.0.x/site/en/adminGuide/woodpecker.md",
   messages: {

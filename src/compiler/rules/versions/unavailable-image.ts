@@ -131,6 +131,11 @@ export const unavailableImage = defineRule({
   severity: "error",
   summary: "an image is no longer available under this name",
   why: "The container won't start on any host that hasn't already pulled the image.",
+  background:
+    "`check --fix-yaml` replaces MinIO with the copy that Milvus has published of the same release, also if you " +
+    "leave the image to the chart. For another release, for `latest` or for an unknown chart version, it needs " +
+    "`--unsafe-fixes`, and uses a newer copy or Silo, a fork of MinIO. If you leave the image to the operator, " +
+    "`--unsafe-fixes` uses Silo.",
   help: "Use a registry that has the image, such as your own mirror.",
   source:
     "zilliztech/milvus-helm#315, #253; milvus-io/milvus#53430, #47107; zilliztech/milvus-operator#399",
