@@ -131,7 +131,7 @@ test.each(additions)(
     const text = `cluster a standalone <
   milvus 2.6.28
   authorization on { root generated secret root }
-  ${addition.includes("identity") ? 'external s3 "s3.amazonaws.com:443" { bucket vectors }' : ""}
+  ${addition.includes("identity") ? 'external s3 "s3.us-east-1.amazonaws.com:443" { bucket vectors }' : ""}
   ${addition}
 >`;
     const checked = await milvusc(["check", "--strict", "."], { files: { "cluster.mvs": text } });
