@@ -1,12 +1,12 @@
 /**
- * Each procedure of `apply` is killed, or loses its lock, at each request that changes something, and then runs again.
- * A kill before a request leaves what a kill after the previous one does, so one kill stands for both. After every
- * request, `Team` checks that each store has a complete copy. A sample has half of the clusters, and one in
- * twenty of the requests.
+ * Each procedure of `apply` is killed before and after each request that changes something, or loses its lock there,
+ * and then runs again. After every request, `Team` checks that each store has a complete copy. A sample has some of
+ * the clusters, and one in twenty of the requests.
  */
 
 import { describe, expect, test } from "vitest";
 import { sampleOf } from "../../../generator/runs.ts";
+import { recordKills } from "./kills.ts";
 import { long, program, Team } from "./team.ts";
 
 const chart = (target, statements = "standalone <") =>
@@ -30,11 +30,29 @@ const isChange = (request) =>
   /^(?:create|patch|delete|apply|replace|annotate|scale|set|helm upgrade) /.test(request) &&
   !/--dry-run|"data":\{(?:"changing":"[^"]*",)?"seen"/.test(request);
 
-/** Applies the cluster file with this option. The checkout is new, as in CI. */
+/** Returns a checkout with the cluster file for this option. It's new, as in CI. */
+function checkOut(team, text, option) {
+  return team.clone(option === rollback ? text : text.replace("2.6.26", "2.6.27"), text);
+}
+
 async function run(team, text, option, intercept = undefined, variables = "") {
-  const edited = option === rollback ? text : text.replace("2.6.26", "2.6.27");
-  const folder = await team.clone(edited, text);
+  const folder = await checkOut(team, text, option);
   return await team.run(folder, `${variables}milvusc apply --yes ${option}`, intercept);
+}
+
+async function sampleKills(team, text, option) {
+  const folder = await checkOut(team, text, option);
+  const kills = await recordKills(team, folder, `milvusc apply --yes ${option}`, isChange);
+  expect(kills.length).toBeGreaterThan(3);
+  return await sampleOf(kills, 20);
+}
+
+/** Returns the changes with their numbers, and a function that brings back the cluster from before the procedure. */
+async function sampleChanges(team, text, option) {
+  const reset = team.cluster.save();
+  const changes = (await succeed(team, text, option)).filter(isChange);
+  expect(changes.length).toBeGreaterThan(3);
+  return { reset, changes: await sampleOf([...changes.entries()].slice(1), 20) };
 }
 
 async function succeed(...given) {
@@ -93,40 +111,31 @@ const procedures = {
 };
 
 describe.each(await sampleOf(Object.entries(clusters), 2))("%s", (_, [text, install]) => {
-  /** Returns a function that makes the cluster before the procedure, and the numbers of its changes. */
+  /** Returns a team whose cluster is ready for the procedure. */
   async function prepare(option) {
     const team = await install(text);
     if (option !== upgrade) {
       await succeed(team, text, upgrade);
       convertRows(team);
     }
-    const reset = team.cluster.save();
-    const changes = (await succeed(team, text, option)).filter(isChange);
-    expect(changes.length).toBeGreaterThan(3);
-    return { team, reset, changes: await sampleOf([...changes.entries()], 20) };
+    return team;
   }
 
   test.each(Object.keys(procedures))("%s is killed, and runs again", long, async (option) => {
-    const { team, reset, changes } = await prepare(option);
-    for (const [number, request] of changes) {
-      reset();
-      const killed = await run(
-        team,
-        text,
-        option,
-        atChange(number, () => "killed afterwards"),
-      );
-      expect(killed.status, request).toBe(137);
-      await succeed(team, text, option);
-      // Only the next command that changes something removes the lock of a run that had done all its work.
-      if (team.lock && !team.lock.unfinished) team.cluster.delete("configmap/milvusc-lock-a");
+    const team = await prepare(option);
+    for (const { name, restore } of await sampleKills(team, text, option)) {
+      restore();
+      const { status, output } = await run(team, text, option);
+      expect(status, `${name}\n${output}`).toBe(0);
+      team.removeFinishedLock();
       await procedures[option](team, text);
     }
   });
 
   test.each(Object.keys(procedures))("%s loses its lock to a second run", long, async (option) => {
-    const { team, reset, changes } = await prepare(option);
-    for (const [number, request] of changes.filter(([number]) => number > 0)) {
+    const team = await prepare(option);
+    const { reset, changes } = await sampleChanges(team, text, option);
+    for (const [number, request] of changes) {
       reset();
       await run(
         team,
@@ -143,21 +152,15 @@ describe.each(await sampleOf(Object.entries(clusters), 2))("%s", (_, [text, inst
         expectCluster(team, "2.6.26", ", and later ones");
         continue;
       }
-      if (team.lock && !team.lock.unfinished) team.cluster.delete("configmap/milvusc-lock-a");
+      team.removeFinishedLock();
       await expect(Promise.try(procedures[option], team, text), request).resolves.toBeUndefined();
     }
   });
 
   test("an upgrade that is killed can go back instead", long, async () => {
-    const { team, reset, changes } = await prepare(upgrade);
-    for (const [number] of changes) {
-      reset();
-      await run(
-        team,
-        text,
-        upgrade,
-        atChange(number, () => "killed afterwards"),
-      );
+    const team = await prepare(upgrade);
+    for (const { restore } of await sampleKills(team, text, upgrade)) {
+      restore();
       // Until Milvus stops, there is nothing to go back from.
       if (!team.lock?.unfinished) continue;
       await succeed(team, text, rollback);
@@ -177,32 +180,35 @@ const rollingClusters = [
 describe.each(await sampleOf(rollingClusters, 3))("a rolling upgrade on %s", (target, install) => {
   const text = chart(target, `distributed < mixcoord x2; ${backup}`);
 
-  test.each([
-    ["is killed, and runs again", () => "killed afterwards", rolling],
-    ["is killed, and is cancelled", () => "killed afterwards", rollback],
-    [
-      "loses its lock to a second run",
-      (team) => succeed(team, text, rolling, undefined, `TAKE_OVER=${team.lock?.run} `),
-      rolling,
-    ],
-  ])("%s", long, async (_, interrupt, next) => {
-    const team = await install(text);
-    const reset = team.cluster.save();
-    const changes = (await succeed(team, text, rolling)).filter(isChange);
-    for (const number of await sampleOf([...changes.keys()], 20)) {
-      reset();
-      await run(
-        team,
-        text,
-        rolling,
-        atChange(number, () => interrupt(team)),
-      );
-      if (next === rollback && !team.lock?.unfinished) continue;
+  function expectRolled(team, version) {
+    team.removeFinishedLock();
+    expectCluster(team, version);
+    expect(team.cluster.stopped.size).toBe(0);
+  }
 
-      await succeed(team, text, next);
-      if (team.lock && !team.lock.unfinished) team.cluster.delete("configmap/milvusc-lock-a");
-      expectCluster(team, next === rolling ? "2.6.27" : "2.6.26");
-      expect(team.cluster.stopped.size).toBe(0);
+  test("is killed, and runs again or is cancelled", long, async () => {
+    const team = await install(text);
+    for (const { restore } of await sampleKills(team, text, rolling)) {
+      restore();
+      await succeed(team, text, rolling);
+      expectRolled(team, "2.6.27");
+
+      // The mock's pods have no container ID, as if their image couldn't be pulled.
+      restore();
+      if (!team.lock?.unfinished) continue;
+      await succeed(team, text, rollback);
+      expectRolled(team, "2.6.26");
+    }
+  });
+
+  test("loses its lock to a second run", long, async () => {
+    const team = await install(text);
+    const { reset, changes } = await sampleChanges(team, text, rolling);
+    const takeOver = () => succeed(team, text, rolling, undefined, `TAKE_OVER=${team.lock?.run} `);
+    for (const [number] of changes) {
+      reset();
+      await run(team, text, rolling, atChange(number, takeOver));
+      expectRolled(team, "2.6.27");
     }
   });
 });

@@ -6,6 +6,7 @@
 import { describe, expect, test } from "vitest";
 import { drawFrom, isSample } from "../../../generator/runs.ts";
 import { beforeAdoption } from "./compose.ts";
+import { recordKills } from "./kills.ts";
 import { at, fastEtcd, program, Team } from "./team.ts";
 
 const move = "milvusc apply --yes --move";
@@ -79,42 +80,42 @@ function isStep(request) {
 }
 
 describe.each(Object.entries(migrations))("%s", (_, [prepare, expectDone]) => {
-  let steps: number[] | undefined;
+  const draw = (cases, count) =>
+    drawFrom(cases, process.env.EVERY_STEP ? 1 : (isSample ? count : 2 * count) / cases.length);
 
-  async function atSteps(count, fateOf) {
-    if (steps === undefined) {
-      const { team, folder } = await prepare();
-      const { requests } = await team.succeed(folder, move);
-      expectDone(team);
-      steps = [...requests.filter(isStep).keys()];
-    }
-
-    const share = process.env.EVERY_STEP ? 1 : (isSample ? count : 2 * count) / steps.length;
-    for (const step of await drawFrom(steps, share)) {
-      const { team, folder } = await prepare();
-      let seen = 0;
-      const first = await team.run(folder, move, (request) =>
-        isStep(request) && seen++ === step ? fateOf(team, folder, step) : undefined,
-      );
-      const { status, output } = await team.run(folder, move);
-      expect(status, `step ${step}\n${first.output}\n${output}`).toBe(0);
-      expectDone(team);
-    }
+  async function expectFinished(team, folder, context) {
+    const { status, output } = await team.run(folder, move);
+    expect(status, `${context}\n${output}`).toBe(0);
+    team.removeFinishedLock();
+    expectDone(team);
   }
 
-  test("is killed before a step", patience, () => atSteps(1, () => "killed"));
+  test("is killed before or after a step", patience, async () => {
+    const { team, folder } = await prepare();
+    const kills = await recordKills(team, folder, move, isStep);
+    expectDone(team);
+    for (const { name, restore } of await draw(kills, 2)) {
+      restore();
+      await expectFinished(team, folder, name);
+    }
+  });
 
-  test("is killed after a step", patience, () => atSteps(1, () => "killed afterwards"));
-
-  test("loses its lock to a second run, and then goes on", patience, () =>
-    atSteps(1, async (team, folder, step) => {
+  test("loses its lock to a second run, and then goes on", patience, async () => {
+    const whole = await prepare();
+    const { requests } = await whole.team.succeed(whole.folder, move);
+    for (const step of await draw([...requests.filter(isStep).keys()], 1)) {
+      const { team, folder } = await prepare();
       // Every other time, the second run is killed halfway, so that the first one meets its unfinished work.
-      let left = step % 2 === 0 ? Infinity : step;
-      await team.run(folder, `TAKE_OVER=${team.lock?.run} ${move}`, (request) =>
-        isStep(request) && left-- === 0 ? "killed" : undefined,
-      );
-    }),
-  );
+      let [seen, left] = [0, step % 2 === 0 ? Infinity : step];
+      const first = await team.run(folder, move, async (request) => {
+        if (!isStep(request) || seen++ !== step) return;
+        await team.run(folder, `TAKE_OVER=${team.lock?.run} ${move}`, (later) =>
+          isStep(later) && left-- === 0 ? "killed" : undefined,
+        );
+      });
+      await expectFinished(team, folder, `step ${step}\n${first.output}`);
+    }
+  });
 });
 
 test("each member of etcd is restored under its own name", patience, async () => {

@@ -38,7 +38,7 @@ const standIns = {
   helm: '#!/bin/sh\nexec kubectl helm "$@"',
 };
 
-function writeFiles(folder, files) {
+export function writeFiles(folder, files) {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text, { mode: 0o755 });
@@ -316,6 +316,11 @@ export class Team {
 
   get lock() {
     return this.cluster.objects.get("configmap/milvusc-lock-a")?.data;
+  }
+
+  /** Only the next command that changes something removes the lock of a killed run that had done all its work. */
+  removeFinishedLock() {
+    if (this.lock && !this.lock.unfinished) this.cluster.delete("configmap/milvusc-lock-a");
   }
 
   /** Milvus and its stores run with all rows, and nothing is locked. */
