@@ -217,8 +217,7 @@ function watching() {
     const foreign = await other.used(77);
     const calls = cluster.at("calls");
     const path = wrapped(cluster, ["curl", "sleep"], `basename $0 >>${calls}; exec $real "$@"`);
-    // The loop begins just before a new minute, which brings no look while the stores are settled.
-    const running = await cluster.keepRunning({ ...path, SECONDS: "56" });
+    const running = await cluster.keepRunning(path);
     const rounds = () => readFileSync(calls, "utf8").split("sleep\n");
     await until(() => rounds().length > 9);
     expect(new Set(rounds().slice(4, -1))).toEqual(new Set(["curl\ncurl\n"]));
@@ -228,6 +227,56 @@ function watching() {
     expect(await running.ended).toBe("SIGKILL");
     // The rest of this round, the next one, and the pause between its two looks.
     expect(rounds().length).toBeLessThanOrEqual(swappedIn + 2);
+  });
+
+  /** Starts Milvus with a loop whose minute has `seconds`. `looks` counts the rounds with more than a glance. */
+  async function watch(cluster, seconds) {
+    await cluster.fill();
+    const calls = cluster.at("calls");
+    const path = wrapped(cluster, ["curl", "sleep"], `basename $0 >>${calls}; exec $real "$@"`);
+    const { script, variables } = cluster.container({ ...path, DATA_CHECK_SECONDS: "1" });
+    const quicker = script.replace(/(?<=SECONDS \+ |status\)\) -ge )60/g, seconds);
+    cluster.write("calls", "");
+    const running = cluster.start({ script: quicker, variables }, ["sleep", "600"]);
+
+    const rounds = () => readFileSync(calls, "utf8").split("sleep\n").slice(1, -1);
+    const looks = () => rounds().filter((round) => round.length > "curl\ncurl\n".length).length;
+    const pass = async (count) => {
+      const goal = rounds().length + count;
+      await until(() => rounds().length >= goal);
+    };
+    await pass(3);
+    return { running, looks, pass };
+  }
+  const marksOf = async (cluster) =>
+    (await etcd.read(cluster.name)).filter((key) => key.includes("milvusc/marks/"));
+
+  test("a change costs one look, and a bucket that goes back to the former mark shows at once", async ({
+    cluster,
+    expect,
+  }) => {
+    const { looks, pass } = await watch(cluster, "600");
+    const [before, former] = [looks(), await cluster.copy()];
+    await etcd.add(cluster.name, ["meta/another-key"]);
+    await pass(4);
+    expect([looks() - before, (await marksOf(cluster)).length]).toEqual([1, 2]);
+
+    await minio.add(cluster.name, former.objects);
+    await pass(2);
+    expect(looks() - before).toBeGreaterThan(1);
+  });
+
+  test("a quiet minute removes the former marks, and no look follows", async ({
+    cluster,
+    expect,
+  }) => {
+    const { looks, pass } = await watch(cluster, "3");
+    await etcd.add(cluster.name, ["meta/another-key"]);
+    await pass(8);
+    const before = looks();
+    expect(await marksOf(cluster)).toHaveLength(1);
+    await pass(5);
+    expect(looks()).toBe(before);
   });
 }
 

@@ -1,7 +1,7 @@
 # --- Requests. Each sets `answer`. An error is never taken for an empty store.
 
 ask() { # CURL_OPTION...: fails if the store is down
-  answer=$(curl -s --connect-timeout 2 -m 5 -w ' HTTP %{http_code}' "$@" || echo " curl $?")
+  answer=$(curl -s --connect-timeout 2 -m 5 -w ' HTTP %{http_code}' "$@") || answer+=" curl $?"
 #if etcd-tls
   # The HTTP gateway of etcd logs in with the server's certificate. Waiting does not cure a refusal.
   [[ ! $answer =~ \"code\":.*HTTP\ 503$ || $answer == *etcdserver:* ]] || return 0
@@ -63,7 +63,11 @@ log_in() {
 #end
 #if etcd-server|objects
 encoded() { printf '"'; printf %s "$1" | base64 -w0; printf '"'; }
-range() { echo "{\"key\":$(encoded "$1$3"),\"range_end\":$(encoded "$1~"),$2}"; } # PREFIX OPTIONS FIRST_KEY
+range() { # PREFIX OPTIONS FIRST_KEY
+  printf '{"key":'; encoded "$1$3"
+  printf ',"range_end":'; encoded "$1~"
+  echo ",$2}"
+}
 #end
 #if etcd-server
 keys_below() { ask_etcd kv/range "$(range "$@")"; }

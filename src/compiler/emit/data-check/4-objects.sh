@@ -182,7 +182,8 @@ put_mark() {
 # Sets `segments`: fine, foreign (etcd knows none of their collections) or missing.
 read_segments() {
   list_collections
-  collections=$(echo "$answer" | grep -oE 'insert_log/[0-9]+' | cut -d/ -f2 | sort -ru)
+  [[ $answer != *insert_log/[0-9]* ]] ||
+    collections=$(echo "$answer" | grep -oE 'insert_log/[0-9]+' | cut -d/ -f2 | sort -ru)
   if [[ $collections && $marks != former ]] && ! knows_a_collection; then
     segments=foreign
   elif [ "$etcd" = filled ] && lacks_segments; then

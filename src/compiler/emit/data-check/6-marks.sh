@@ -2,7 +2,8 @@
 # --- Marks, TIME_CLUSTER_STATE_RANDOM. The objects have one. etcd has it too, and for a while
 # others: one that is "new" until the objects show it, and former ones with the time of their end.
 
-mark_time() { echo "$1" | cut -d_ -f1; }
+# shellcheck disable=SC2128 # Its first element is the whole match.
+mark_time() { [[ $1 =~ ^[^_]* ]] && echo "$BASH_REMATCH"; }
 mark_cluster() { echo "$1" | cut -d_ -f2; }
 mark_state() { echo "$1" | cut -d_ -f3; }
 random() { cut -c-8 /proc/sys/kernel/random/uuid; }
@@ -10,6 +11,8 @@ random() { cut -c-8 /proc/sys/kernel/random/uuid; }
 mark_keys="$root"milvusc/marks/
 read_etcd_marks() { # sets `etcd_marks` to lines of MARK STATUS
   keys_below "$mark_keys" '"keys_only":false'
+  etcd_marks=
+  [[ $answer == *'"kvs"'* ]] || return 0
   etcd_marks=$(entries | sed 's,.*/marks/,,' | while IFS='|' read -r name status; do
     echo "$name $(echo "$status" | base64 -d)"
   done)
@@ -30,16 +33,19 @@ set_etcd_mark() {
 }
 remove_etcd_mark() { rm -f "$mark_files/$1"; }
 #end
-newest_mark() { echo "$etcd_marks" | sed -n "s/ $1$//p" | tail -n 1; } # STATUS
+newest_mark() { [ -z "$etcd_marks" ] || echo "$etcd_marks" | sed -n "s/ $1$//p" | tail -n 1; } # STATUS
+read_mark() { # of the objects. A damaged one counts as none.
+  # shellcheck disable=SC2128
+  get_mark && [[ $answer =~ ^[0-9TZ:-]{20}_[[:alnum:]_]+_[0-9]*_[[:alnum:]_]{8} ]] && mark=$BASH_REMATCH
+}
 
 # Sets `marks` to how the mark of the objects relates to those in etcd.
 read_marks() {
-  # A damaged mark counts as none.
-  get_mark && mark=$(echo "$answer" | grep -m1 -oE '^[0-9TZ:-]{20}_\w+_[0-9]*_\w{8}')
+  read_mark
   read_etcd_marks
   etcd_mark=$(newest_mark "")
   used=$(mark_time "$mark") etcd_used=$(mark_time "$etcd_mark")
-  status=$(echo "$etcd_marks" | sed -n "s/^$mark /is:/p")
+  [ -z "$mark" ] || status=$(echo "$etcd_marks" | sed -n "s/^$mark /is:/p")
   if [[ ! $mark ]]; then
     if [[ $etcd_mark && $etcd != empty ]]; then marks="etcd-only"; else marks=none; fi
   elif [ "$etcd" = empty ]; then

@@ -63,36 +63,38 @@ prepare_glance() {
   prepare_state_ranges
   ranges="$state_ranges,{\"request_range\":$(range "$meta"root-coord/ '"count_only":true')}"
 #if etcd-server
-  ranges+=",{\"request_range\":$(range "$mark_keys" '"keys_only":false')}"
+  branches="\"success\":[$ranges],"
+  branches+="\"failure\":[$ranges,{\"request_range\":$(range "$mark_keys" '"keys_only":false')}]"
 #end
 }
 #end
 glance() {
 #if objects
   without_objects() { exit; }
-  get_mark && echo "$answer"
+  read_mark
 #end
 #if etcd-login
   log_in
 #end
 #if objects
+#if etcd-server
+  # The marks only show if the objects' mark is not a current one in etcd. So a renewal causes no further look.
+  ask_etcd kv/txn "{\"compare\":[{\"key\":$(encoded "$mark_keys$mark"),\"target\":\"VALUE\"}],$branches}"
+  [[ $answer == *'"succeeded":true'* ]] || echo "$mark"
+#end
+#if embedded
   ask_etcd kv/txn "{\"success\":[$ranges]}"
+  cat "$mark_files"/* 2>/dev/null
+  echo "$mark" "$mark_files"/*
+#end
   # The headers have etcd's revision, which grows all the time.
   printf '%s\n' "$answer" | sed 's/"header":{[^}]*}//g'
-#if embedded
-  cat "$mark_files"/* 2>/dev/null
-  echo "$mark_files"/*
-#end
 #end
 #if !objects
   read_etcd
   echo "$etcd"
 #end
 }
-#if settles
-# The glance shows all that a look compares while the stores share a mark, and etcd has no other one to retire.
-is_settled() { [[ $finding == *"only their marks were compared" && $seen != *'"value"'* ]]; }
-#end
 keep_watching() {
   milvus=$1 is_start=
   seconds=$(echo "$DATA_CHECK_SECONDS" | grep -xE '[1-9][0-9]*' || echo @seconds@)
@@ -108,14 +110,15 @@ keep_watching() {
     [ -n "$ranges" ] || prepare_glance
 #end
     before=$seen seen=$(glance)
-#if settles
-    if [ "$seen" = "$before" ] && is_settled; then continue; fi
-#end
-    # What a glance cannot show is found by a look each minute.
-    [[ $seen != "$before" || $((SECONDS / 60)) != "$minute" ]] || continue
-    minute=$((SECONDS / 60))
+    [[ $seen != "$before" || ($due && $SECONDS -ge $due) ]] || continue
     look_until_sure
     report
+    # What a glance cannot show is found by a look each minute.
+    due=$((SECONDS + 60))
+#if settles
+    # After a quiet minute, the former marks are gone. A glance then shows all that a look would compare.
+    [[ $seen != "$before" || $finding != *"only their marks were compared" ]] || due=
+#end
     # A graceful stop would write to the stores. Process 1 ignores KILL, but Milvus ends at ABRT.
     if is_refused; then kill -KILL "$milvus"; [ "$milvus" != 1 ] || kill -ABRT 1; fi
   done
