@@ -65,6 +65,16 @@ def print_restarts(project: Project, count: int) -> None:
     print(f"{count} restarts of init: median {median(seconds):.1f} s, slowest {max(seconds):.1f} s", flush=True)
 
 
+def measure_first_start(project: Project) -> Figures:
+    with project, ThreadPoolExecutor() as background:
+        start = time.monotonic()
+        starting = background.submit(project.compose, "up", "--detach")
+        wait_for_insert(ADDRESS, is_new=True)
+        seconds = time.monotonic() - start
+        starting.result()
+        return {"first start, s": seconds}
+
+
 def measure_life_cycle(project: Project, idle_seconds: float) -> Figures:
     def time_command(*words: str) -> float:
         begin = time.monotonic()
@@ -72,14 +82,11 @@ def measure_life_cycle(project: Project, idle_seconds: float) -> Figures:
         return time.monotonic() - begin
 
     with project, ThreadPoolExecutor() as background:
-        start = time.monotonic()
         waiting = background.submit(time_command, "up", "--wait")
-        wait_for_insert(ADDRESS, is_new=True)
-        figures = {"first start, s": time.monotonic() - start}
         wait_for_search(ADDRESS, is_new=True)
 
         time.sleep(SETTLING_SECONDS)
-        figures |= project.measure_idling(idle_seconds)
+        figures = project.measure_idling(idle_seconds)
         figures["up --wait, s"] = waiting.result()
 
         figures["restart, s"] = time_restart(project)
@@ -108,6 +115,7 @@ def main(folder: Path) -> None:
     parser.add_argument("file", type=Path, help="deployments/docker/standalone/docker-compose.yml of Milvus")
     parser.add_argument("--idle", type=float, default=60, help="the seconds of idling")
     parser.add_argument("--against", type=Path, help="dist/milvusc.js of another release, whose starter also runs")
+    parser.add_argument("--starts", type=int, default=15, help="the rounds of first starts, which are short and vary")
     parser.add_argument("--restarts", type=int, default=20, help="how often the starter then restarts in a row")
     parser.add_argument("--search", metavar="VERSION", help="also compare searches, with RocksMQ on this Milvus")
     options = parser.parse_args()
@@ -117,7 +125,9 @@ def main(folder: Path) -> None:
     if options.against:
         projects["other release"] = Project.from_starter(folder / "other", milvusc=options.against)
 
-    medians = compare(projects, lambda project: measure_life_cycle(project, options.idle), options.runs)
+    starts = compare(projects, measure_first_start, options.starts)
+    cycles = compare(projects, lambda project: measure_life_cycle(project, options.idle), options.runs)
+    medians = {name: starts[name] | cycles[name] for name in projects}
     if options.restarts:
         print_restarts(starter, options.restarts)
     if options.search:

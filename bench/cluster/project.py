@@ -53,13 +53,18 @@ class Project:
         return run("docker", "compose", "-p", PROJECT_NAME, "-f", self.file, *override, *words)
 
     def measure_idling(self, seconds: float) -> Figures:
-        processes = run("docker", "inspect", "-f", "{{.State.Pid}}", *self.compose("ps", "-q").split()).split()
-        before = sum(map(read_cpu_seconds, processes))
+        fields = '{{index .Config.Labels "com.docker.compose.service"}} {{.State.Pid}}'
+        lines = run("docker", "inspect", "-f", fields, *self.compose("ps", "-q").split()).splitlines()
+        processes = dict(map(str.split, sorted(lines)))
+
+        before = {service: read_cpu_seconds(process) for service, process in processes.items()}
         time.sleep(seconds)
-        return {
-            "idle CPU, s a minute": (sum(map(read_cpu_seconds, processes)) - before) * 60 / seconds,
-            "idle memory, MiB": sum(map(read_memory_bytes, processes)) / 2**20,
+        cpu = {
+            f"idle CPU of {service}, s a minute": (read_cpu_seconds(process) - before[service]) * 60 / seconds
+            for service, process in processes.items()
         }
+        memory = sum(map(read_memory_bytes, processes.values()))
+        return {"idle CPU, s a minute": sum(cpu.values()), **cpu, "idle memory, MiB": memory / 2**20}
 
 
 def find_cgroup(process: str, controller: str) -> Path:

@@ -65,7 +65,7 @@ def compare(subjects: dict[str, Subject], measure: Callable[[Subject], Figures],
         for name in reversed(subjects) if number % 2 else subjects:
             figures = measure(subjects[name])
             rounds[name].append(figures)
-            print(f"{name}:", "; ".join(f"{title} {value:.1f}" for title, value in figures.items()), file=sys.stderr)
+            print(f"{name}:", "; ".join(f"{title} {value:.2f}" for title, value in figures.items()), file=sys.stderr)
 
     medians = {
         name: {title: median(figures[title] for figures in results) for title in results[0]}
