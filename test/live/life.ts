@@ -121,7 +121,9 @@ export function testLife(target) {
   });
 
   test("a setting that makes Milvus panic is reverted, and no row is lost", async () => {
-    const generated = await cluster.shell("cat deploy/*.yaml");
+    // A file keeps the header of the last release until its content changes.
+    const readGenerated = "grep -v '^#' deploy/*.yaml";
+    const generated = await cluster.shell(readGenerated);
     write(programs.panicking);
     const { isGood, text } = await cluster.attempt("milvusc apply --yes");
 
@@ -130,7 +132,7 @@ export function testLife(target) {
       /failed, because .* keeps crashing.*\n +\| .*invalid schedule task policy/,
     );
     expect(text).toMatch(/Revision 1 is serving again\. Milvus was down for about \d+ seconds/);
-    expect(await cluster.shell("cat deploy/*.yaml")).toBe(generated);
+    expect(await cluster.shell(readGenerated)).toBe(generated);
     await expectRowsOn(olderVersion);
     write(programs.older);
   });
