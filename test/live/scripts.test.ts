@@ -33,6 +33,7 @@ test("another name: given up after Ctrl-C, and then run twice at once", async ()
   expect((await cluster.attempt("milvusc doctor")).output).toMatch(
     /unfinished-procedure.*move\.sh/s,
   );
+  expect(given).toContain(`Before: 1 collection with ${cluster.rows} rows`);
   await cluster.shell("sh move.sh back");
   await cluster.expectRows();
 

@@ -19,7 +19,7 @@ import {
 } from "./cluster.ts";
 import { rollbackMarker } from "./launch.ts";
 import type { Copy } from "./state.ts";
-import { noBaseline, takeBaseline } from "./verify.ts";
+import { takeBaseline, withoutCount } from "./verify.ts";
 
 export class Declined extends Error {}
 
@@ -37,7 +37,7 @@ export class ProcedureRun implements JobRun {
   readonly session: ProcedureSession;
   readonly script: string | undefined;
   readonly command: string;
-  baseline = noBaseline;
+  baseline = withoutCount("an earlier run had already stopped Milvus");
   /** Whether Milvus has been started from the cluster file. */
   hasStarted = false;
   readonly #procedure: Procedure;
@@ -182,7 +182,18 @@ export class ProcedureRun implements JobRun {
   }
 
   async #count(): Promise<void> {
-    this.baseline = await takeBaseline(this.session, this.#procedure);
+    const { session } = this;
+    const { task } = this.#procedure;
+    const { view } = session.built;
+    const source = task.kind === "move" ? task.comparison.before : view;
+    if (source.target !== view.target) {
+      this.baseline = withoutCount("Milvus was on another platform");
+      return;
+    }
+
+    // Until a renamed cluster has moved, Milvus runs in the old project.
+    const built = { ...session.built, view: view.target === "compose" ? source : view };
+    this.baseline = await takeBaseline({ ...session, built }, this.#procedure);
   }
 
   #write(): void {

@@ -32,9 +32,9 @@ export interface Baseline {
   readonly hadDefaultPassword?: boolean | undefined;
 }
 
-export const noBaseline: Baseline = {
-  count: { kind: "unknown", why: "an earlier run had already stopped Milvus", isPending: false },
-};
+export function withoutCount(why: string): Baseline {
+  return { count: { kind: "unknown", why, isPending: false } };
+}
 
 type Expectation = Partial<Pick<Procedure, "restores" | "afterwards" | "afterLoss">>;
 

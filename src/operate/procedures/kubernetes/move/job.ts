@@ -118,6 +118,7 @@ async function requireNamespace(site: Site): Promise<void> {
   throw new Failure(`${namespace.subject} doesn't exist`, [
     "If that is the right cluster, create the namespace:",
     `  ${namespace.advice(["kubectl", "create", "namespace", namespace.name])}`,
+    "This run didn't stop Milvus.",
   ]);
 }
 
