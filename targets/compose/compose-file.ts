@@ -5,7 +5,7 @@ import { projectOf } from "../../src/compiler/model/target-settings.ts";
 import { balancer } from "./balancer.ts";
 import { withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";
-import { extractScripts, hasLongScript, withScriptsLast } from "./long-scripts.ts";
+import { extractConfigs, extractScripts, hasLongScript, withScriptsLast } from "./long-scripts.ts";
 import { usesComposeSecrets } from "./mounts.ts";
 import { configName } from "./names.ts";
 import { networkDeclarations } from "./network.ts";
@@ -18,14 +18,14 @@ import {
   textBlock,
   textReference,
 } from "./settings-files.ts";
-import { fieldsOf, share } from "./shared.ts";
+import { type Fields, fieldsOf, share } from "./shared.ts";
 import { renderPlace, secretDeclarations } from "./text.ts";
 import { volumeDeclarations } from "./volume.ts";
 
 interface ComposeFile {
   readonly content: ReadonlyMap<string, Yaml>;
-  /** The files that its services extend. */
-  readonly extended: readonly Artifact[];
+  /** The files that it extends or includes. */
+  readonly parts: readonly Artifact[];
 }
 
 export function composeFile(layout: Layout): ComposeFile {
@@ -49,22 +49,26 @@ export function composeFile(layout: Layout): ComposeFile {
     volumes: section(volumeDeclarations(layout)),
     secrets: section(usesComposeSecrets(deployment) ? secretDeclarations(deployment) : undefined),
   };
+  const allConfigs = configs(layout, front);
+  const { kept, files: included } =
+    layout.checkScript === "extends" ? extractConfigs(allConfigs) : { kept: allConfigs, files: [] };
   // Nobody reads on after the hundreds of lines of a script, or of the alert rules in `configs`.
   const sections = {
     ...(hasScripts
       ? { ...declarations, services: section(services) }
       : { services: section(services), ...declarations }),
-    configs: section(configs(layout, front)),
+    configs: section(nonEmpty(kept)),
   };
   const settings = milvusSettings(deployment);
   const name = renderPlace(projectOf(deployment));
   const content = new Map<string, Yaml>([
     ["name", name],
+    ...included.map(({ path }): [string, Yaml] => ["include", noted([path], { flow: true })]),
     ...(settings === undefined ? [] : [textBlock(settings)]),
     ...blocks,
     ...fieldsOf(sections),
   ]);
-  return { content, extended: arranged.files };
+  return { content, parts: [...arranged.files, ...included] };
 }
 
 /** Places each job before the first component that waits for it. */
@@ -85,7 +89,7 @@ function withJobs({
 }
 
 /** The top-level `configs`, with inline content. Includes Milvus' configuration file if this version reads one. */
-function configs(layout: Layout, front: ReturnType<typeof balancer>): Yaml {
+function configs(layout: Layout, front: ReturnType<typeof balancer>): Fields {
   const { components } = layout.deployment;
   const settings = milvusSettings(layout.deployment);
   const all = new Map<string, Yaml>();
@@ -96,7 +100,7 @@ function configs(layout: Layout, front: ReturnType<typeof balancer>): Yaml {
       all.set(configName(one.path), { content: settingsContent(one, component, layout) });
   if (components.some(refusingWords)) all.set(configName(proof.path), { content: proof.text });
   if (front !== undefined) all.set(front.name, { content: textReference(front.configuration) });
-  return nonEmpty(all);
+  return all;
 }
 
 function section(value: Yaml): Yaml {

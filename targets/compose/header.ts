@@ -35,7 +35,9 @@ export function composeHeader(
   const context = contextOf(deployment, summary.name);
   const down = [...profileWords(deployment), "down"].join(" ");
   const needs = [
-    ...beside.map(({ path }) => `${path} in this folder`),
+    ...(beside.length === 0
+      ? []
+      : [`${beside.map(({ path }) => path).join(" and ")} in this folder`]),
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
     ...(content.has("configs") ? [`Docker Compose ${minimumVersions.compose} or later`] : []),
     ...(hasQuickStart(deployment)

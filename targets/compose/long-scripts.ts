@@ -2,12 +2,13 @@
  * Keeps long scripts out of the reader's way: the data check, and those that heal MinIO, make backups and start a
  * queue. In a folder, they go into a second file, which the services extend. Compose merges them back before it
  * compares a service with its container, so the layout restarts nothing. In a single file, they come last.
+ * `extends` can't carry `configs`, so the alert rules and the dashboard go into a third file, which is included.
  */
 
 import { type Artifact, noted, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import { printYaml, unwrap } from "../../src/compiler/emit/yaml.ts";
-import { checkServicesName } from "../../src/compiler/model/service-names.ts";
+import { checkServicesName, monitorConfigsName } from "../../src/compiler/model/service-names.ts";
 import type { Fields, Service } from "./shared.ts";
 
 /** The most lines of a script that stays where it is used. */
@@ -82,6 +83,31 @@ export function extractScripts(services: readonly Service[]): Extended {
     services: extending,
     files: [yamlFile(checkServicesName, header, [{ services: bases }])],
   };
+}
+
+/** The `configs` that stay in compose.yaml, and the file that it includes for the others, if any. */
+export function extractConfigs(configs: Fields): {
+  readonly kept: Fields;
+  readonly files: readonly Artifact[];
+} {
+  const moved = new Map([...configs].filter(([, config]) => isLongConfig(config)));
+  if (moved.size === 0) return { kept: configs, files: [] };
+
+  const header = [
+    "The alert rules and the other long settings of `monitor`. compose.yaml includes this file.",
+    "Keep and commit the two files together.",
+  ];
+  return {
+    kept: new Map([...configs].filter(([name]) => !moved.has(name))),
+    files: [yamlFile(monitorConfigsName, header, [{ configs: moved }])],
+  };
+}
+
+/** A dashboard is one long line. A text with a variable stays, so that compose.yaml shows all that `.env` must set. */
+function isLongConfig(config: Yaml): boolean {
+  const { content } = config as { readonly content: Yaml };
+  if (typeof content !== "string" || content.replaceAll("$$", "").includes("$")) return false;
+  return isLong(content) || content.length > longestInPlace * 120;
 }
 
 function splitScripts(fields: Fields): { readonly scripts: Fields; readonly rest: Fields } {

@@ -32,13 +32,13 @@ export const compose: Target = {
   size,
   nextSteps,
   prerequisites,
-  // Compose resolves `extends` to the services of the stream.
+  // Compose resolves `extends` and `include` to the content of the stream.
   formToRead: ({ deployment }) =>
     checkScriptFormOf(deployment) === "extends" ? "stream" : "files",
   emit: (input, form = "files") => {
     const layout = layOut(input.deployment, form);
-    const { content, extended } = composeFile(layout);
-    const scripts = [...extended, ...checkFile(layout)];
+    const { content, parts } = composeFile(layout);
+    const scripts = [...parts, ...checkFile(layout)];
     const header = composeHeader(layout, form, content, scripts);
     return [
       yamlFile("compose.yaml", header, [content], { steps: byHandLines(layout) }),

@@ -133,7 +133,8 @@ test.each(ofLastRelease)(
     const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
     const isNew = (path: string): boolean =>
-      !(path in files) && /(?:data-check\.yaml|install-milvus\.txt|\.gitattributes)$/.test(path);
+      !(path in files) &&
+      /(?:(?:data-check|monitor-configs)\.yaml|install-milvus\.txt|\.gitattributes)$/.test(path);
     expect(
       Object.keys(built.files)
         .filter((path) => !isNew(path))

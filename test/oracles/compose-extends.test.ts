@@ -21,6 +21,7 @@ const clusters = [
   ],
   ["distributed < milvus 2.6.27; querynode x2; proxy x2; storage pulsar, minio(4), etcd(3)", ""],
   ["distributed < milvus 2.3.22; querynode x2; log-files", "selinux shared"],
+  ["standalone < milvus 2.6.27; monitor; expose grafana 127.0.0.1:3000", ""],
 ];
 
 const [newest, oldest] = [await findCompose(), await findOldestCompose()];
@@ -61,11 +62,14 @@ function compareHashes(tool) {
       expect("m/data-check.yaml" in files).toBe(form === "extends");
       for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text);
 
-      const words = [...tool.words, "--profile=*", "config", "--hash=*"];
+      const words = [...tool.words, "--profile=*", "config"];
       return Promise.all(
-        [folder, join(folder, "m")].map(
-          async (cwd) => (await commandOrThrow(words, { cwd })).output,
-        ),
+        [folder, join(folder, "m")].map(async (cwd) => {
+          const hashes = await commandOrThrow([...words, "--hash=*"], { cwd });
+          // A service's hash doesn't cover the content of its `configs`.
+          const model = await commandOrThrow([...words, "--format=json"], { cwd });
+          return `${hashes.output}\n${JSON.stringify(JSON.parse(model.output).configs)}`;
+        }),
       );
     }
 

@@ -86,3 +86,11 @@ export const containerLabel = "milvusc.container";
 
 /** The Compose file with the script of the data check, whose services those of compose.yaml extend. */
 export const checkServicesName = "data-check.yaml";
+
+/** The Compose file with the alert rules and the other long settings of `monitor`, which compose.yaml includes. */
+export const monitorConfigsName = "monitor-configs.yaml";
+
+/** Whether a generated file of this name is a part of compose.yaml, and so deploys nothing alone. */
+export function isComposePart(name: string): boolean {
+  return name === checkServicesName || name === monitorConfigsName;
+}

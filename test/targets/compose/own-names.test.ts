@@ -46,7 +46,8 @@ describe("own names", () => {
     );
     const block = components.map((name, at) => `service-name ${name} s${at}`).join("; ");
     const after = await build(program(block, body, "distributed"), before.files);
-    const { services, configs } = fileOf(after);
+    const { services } = fileOf(after);
+    const { configs } = fileOf(after, "monitor-configs.yaml");
 
     expect(components.filter((name) => name in services)).toEqual([]);
     expect(said(after)).not.toMatch(/will be removed|data at risk/);
@@ -177,6 +178,45 @@ describe("data-check-script extends", () => {
       expect(said(await run(words, files["cluster.mvs"], files)), words).not.toMatch(
         /error|warning/,
       );
+  });
+
+  describe("with `monitor`", () => {
+    const monitor = "monitor; expose grafana 127.0.0.1:3000; expose client 127.0.0.1:19530";
+    const [single, split] = ["data-check-script inline", setting].map((form) =>
+      program(form, monitor),
+    );
+
+    test("the alert rules and the dashboard are in an included file", async () => {
+      const inline = await build(single);
+      const short = await build(split, inline.files);
+      const { configs } = fileOf(short, "monitor-configs.yaml");
+
+      expect(fileOf(short).include).toEqual(["monitor-configs.yaml"]);
+      expect(Object.keys(configs)).toEqual(["prometheus.yml", "alerts.yml", "board.json"]);
+      expect({ ...fileOf(short).configs, ...configs }).toEqual(fileOf(inline).configs);
+      expect((await build(single, short.files)).files).toEqual(inline.files);
+    });
+
+    test.each([
+      "diff . cluster.mvs --fail-on restart",
+      "diff compose.yaml cluster.mvs --fail-on restart",
+      "check --all --strict .",
+      "check --strict compose.yaml monitor-configs.yaml data-check.yaml",
+      "check --strict monitor-configs.yaml",
+    ])("`%s` passes", async (words) => {
+      const result = await run(words, split, (await build(split)).files);
+      expect(result.exit, said(result)).toBe(0);
+    });
+
+    test("a build restores the included file, and still guards the data without it", async () => {
+      const { files } = await build(split);
+      const { "monitor-configs.yaml": _, ...rest } = files;
+
+      expect((await build(split, rest)).files).toEqual(files);
+      expect(said(await build(program(`${setting}; data etcd "./e"`, monitor), rest))).toContain(
+        "data-left-behind",
+      );
+    });
   });
 
   test("the guard still sees data that would be left behind", async () => {

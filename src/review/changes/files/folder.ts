@@ -12,7 +12,11 @@ import {
   readStamp,
   type Stamp,
 } from "../../../compiler/emit/stamp.ts";
-import { checkServicesName } from "../../../compiler/model/service-names.ts";
+import {
+  checkServicesName,
+  isComposePart,
+  monitorConfigsName,
+} from "../../../compiler/model/service-names.ts";
 import { entriesAt, get, textAt } from "../../../compiler/read/node.ts";
 import type { TargetEntry } from "../platform.ts";
 import { baseName, type Snapshot, sourcesOf, treesOf, type YamlFolder } from "./snapshot.ts";
@@ -35,9 +39,9 @@ function isOriginal(file: FolderFile): boolean {
   return isWrittenAt(stamp, file.path) || (stamp.path ?? "").endsWith(`/${file.path}`);
 }
 
-/** Without the compose.yaml that extends it, this file deploys nothing. */
-function isDataCheck(file: FolderFile): boolean {
-  return baseName(file.path) === checkServicesName && stampOf(file) !== undefined;
+/** Without the compose.yaml that extends or includes it, this file deploys nothing. */
+function isPart(file: FolderFile): boolean {
+  return isComposePart(baseName(file.path)) && stampOf(file) !== undefined;
 }
 
 function snapshotOf(
@@ -70,9 +74,7 @@ function emittedDeployments(
     const entry = baseFolder.entries.find(
       ({ name }) => name === stampOf(group[0] as FolderFile)?.target,
     );
-    return entry === undefined || group.every(isDataCheck)
-      ? []
-      : snapshotOf(group, entry, baseFolder);
+    return entry === undefined || group.every(isPart) ? [] : snapshotOf(group, entry, baseFolder);
   });
 }
 
@@ -92,7 +94,7 @@ export const snapshotsIn = once(async (baseFolder: YamlFolder): Promise<readonly
   const emitted = originals.length > 0 ? originals : emittedDeployments(baseFolder, files);
   if (emitted.length > 0) return emitted;
   const groups = Map.groupBy(
-    files.filter((file) => !isDataCheck(file)),
+    files.filter((file) => !isPart(file)),
     subfolderOf,
   );
   const top = await handWrittenDeployments(groups.get("") ?? [], baseFolder);
@@ -208,15 +210,19 @@ async function replacedBy(
   const files = [...new Set([...overwritten, ...listed, ...here.filter(isOriginal)])];
   const hidden =
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => withName(here, name)) : [];
-  const found = files.every(isDataCheck) ? hidden.slice(0, 1) : files;
+  const found = files.every(isPart) ? hidden.slice(0, 1) : files;
   if (found.length === 0) return [];
-  // A deleted or emptied data-check.yaml had only scripts, which place no data. So the new ones can stand in for it.
-  const extending = found.find(
-    (file) => stampOf(file) && file.text.includes(`file: ${checkServicesName}`),
-  );
-  const lacksCheck =
-    extending && withName(here, checkServicesName).every(({ text }) => text.trim() === "");
-  const standIns = lacksCheck ? [await scriptsFor(extending, output)] : [];
+  // A deleted or emptied part had only scripts or alert rules, which place no data. So the new ones can stand in for it.
+  const lacking = (name: string, reference: string): FolderFile | undefined =>
+    withName(here, name).every(({ text }) => text.trim() === "")
+      ? found.find((file) => stampOf(file) && file.text.includes(reference))
+      : undefined;
+  const extending = lacking(checkServicesName, `file: ${checkServicesName}`);
+  const including = lacking(monitorConfigsName, `include: [${monitorConfigsName}]`);
+  const standIns = [
+    ...(extending ? [await scriptsFor(extending, output)] : []),
+    ...(including ? [await configsFor(including, output)] : []),
+  ];
   const snapshot = { ...snapshotOf(found, entry, baseFolder), files: [...found, ...standIns] };
   // A file without a stamp may be too short to show its format, so it is read in the format of its replacement. An
   // empty file is not, because a failed `build … > FILE` leaves one.
@@ -249,6 +255,19 @@ async function scriptsFor(extending: SourceFile, { files }: Snapshot): Promise<S
   return {
     name: checkServicesName,
     text: JSON.stringify({ services: Object.fromEntries(services) }),
+  };
+}
+
+/** Returns the monitor-configs.yaml that `including` lacks, with the `configs` that only the new files have. */
+async function configsFor(including: SourceFile, { files }: Snapshot): Promise<SourceFile> {
+  const [old] = (await treesOf([including])).value;
+  const [main] = (await treesOf(files)).value;
+  const configs = entriesAt(main?.documents[0], "configs")
+    .filter(([name]) => !get(old?.documents[0], "configs", name))
+    .map(([name, { value }]) => [name, value]);
+  return {
+    name: monitorConfigsName,
+    text: JSON.stringify({ configs: Object.fromEntries(configs) }),
   };
 }
 

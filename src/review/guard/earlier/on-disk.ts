@@ -9,7 +9,7 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { mainFiles, readStamp, type Stamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
-import { checkServicesName } from "../../../compiler/model/service-names.ts";
+import { isComposePart } from "../../../compiler/model/service-names.ts";
 import { isYamlName } from "../../repository/files/folders.ts";
 import { contentOf, skippedFolders } from "../../repository/files/sources.ts";
 import { fileOf, fromHere } from "../destinations.ts";
@@ -122,7 +122,7 @@ export function emittedIn(
   entries = entriesIn(host, folder),
 ): readonly EmittedFiles[] {
   const all = entries.flatMap(([name, kind]) => {
-    if (kind !== "file" || !isYamlName(name) || name === checkServicesName) return [];
+    if (kind !== "file" || !isYamlName(name) || isComposePart(name)) return [];
     const stamp = readStamp(contentOf(host, host.paths.join(folder, name)) ?? "");
     return stamp === undefined ? [] : { folder, stamp };
   });

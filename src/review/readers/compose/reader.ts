@@ -4,7 +4,7 @@ import { createReport } from "../../../base/diagnostics/define.ts";
 import { createCollector, type Result } from "../../../base/diagnostics/diagnostic.ts";
 import { type Load, type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
-import { checkServicesName, serviceLabel } from "../../../compiler/model/service-names.ts";
+import { isComposePart, serviceLabel } from "../../../compiler/model/service-names.ts";
 import { mainNames, overrideNames } from "../../../compiler/project/names.ts";
 import { type Environment, readVariables } from "../../../compiler/project/variables.ts";
 import { findCluster } from "../../../compiler/read/cluster/cluster.ts";
@@ -80,19 +80,17 @@ function isWithoutServices(document: YamlNode, { name }: SourceFile): boolean {
   );
 }
 
-/** The emitted data-check.yaml is no override file. Among the passed files, it only serves `extends`. */
+/** The parts of an emitted compose.yaml are no override files. They only serve its `extends` and `include`. */
 function read(passed: readonly YamlFile[], given: Given): Result<View | undefined> {
-  const base = passed.find(
-    ({ source }) => source.name.split(/[\\/:]/).at(-1) === checkServicesName,
-  );
-  if (base === undefined || passed.length === 1) return readProject(passed, given);
+  const nameOf = ({ source }: YamlFile): string => source.name.split(/[\\/:]/).at(-1) ?? "";
+  const parts = passed.filter((file) => isComposePart(nameOf(file)));
+  if (parts.length === 0 || parts.length === passed.length) return readProject(passed, given);
 
   const load: Load = (path, from) =>
-    path === checkServicesName
-      ? base.source
-      : (given.load?.(path, from) ?? { problem: "missing", text: "no such file" });
+    parts.find((file) => nameOf(file) === path)?.source ??
+    given.load?.(path, from) ?? { problem: "missing", text: "no such file" };
   return readProject(
-    passed.filter((file) => file !== base),
+    passed.filter((file) => !parts.includes(file)),
     { ...given, load },
   );
 }
