@@ -45,7 +45,7 @@ export function parseArguments(
     const isJoined = token.inlineValue && !token.rawName.startsWith("--");
     const value = isJoined ? token.value.replace(/^=/, "") : token.value;
     const parts = option.isList && value ? value.split(",").map((part) => part.trim()) : [value];
-    const checked = parts.map((part) => checkedValue(option, part, values.length > 0));
+    const checked = parts.map((part) => checkedValue(command, option, part, values.length > 0));
     options.set(option.name, [...values, ...checked]);
   }
   checkOperands(command, operands);
@@ -76,11 +76,25 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 
 const rewritesByDefault = "Remove it. `milvusc fmt` rewrites the files by default.";
 
+const takesFile = (command: string): string =>
+  `Pass the file without an option, as in \`milvusc ${command} cluster.mvs\`.`;
+
+const setsNamespace =
+  "The namespace comes from the cluster file. Set it there with `target k8s { namespace NAME }`.";
+
+const keepsVolumes =
+  "`milvusc destroy` never deletes data. Run it without this option, and it will print the command that does.";
+
+const namesCluster =
+  "`milvusc init` doesn't take a name. Run it, and then change the name after `cluster` in cluster.mvs.";
+
+const runsDetached = "Remove it. The containers always run in the background.";
+
 const printsGraph =
   "`milvusc graph` prints to standard output. To save the graph, redirect it, as in " +
   "`milvusc graph --format svg > cluster.svg`.";
 
-/** The help for options of other tools that none of ours replaces. */
+/** The help for options of other tools that none of ours replaces, and for values. */
 const foreignOptions: Readonly<Record<string, string>> = {
   "fmt --write": rewritesByDefault,
   "fmt -w": rewritesByDefault,
@@ -89,6 +103,13 @@ const foreignOptions: Readonly<Record<string, string>> = {
   "graph -o": printsGraph,
   "apply --force":
     "To skip the confirmation, use --yes. If `milvusc apply` refuses a change, its error says how to accept it.",
+  "apply -d": runsDetached,
+  "apply --detach": runsDetached,
+  "apply --wait": "Remove it. `milvusc apply` always waits until Milvus is ready.",
+  "destroy -v": keepsVolumes,
+  "destroy --volumes": keepsVolumes,
+  "init --name": namesCluster,
+  "check --fail-on warning": "To fail on every warning, use --strict instead.",
   "doctor --fix":
     "Remove it. `milvusc doctor` repairs nothing, but tells you how to fix each problem.",
 };
@@ -119,23 +140,39 @@ function findOption(command: Command, name: string, written: string): Option {
   throw new UsageError(
     `\`milvusc ${command.name}\` has no option ${written}`,
     foreignOptions[`${command.name} ${written}`] ??
-      (near === undefined
-        ? `Remove it, or use one of these, which \`milvusc ${command.name} --help\` explains: ${names.join(", ")}.`
-        : `Did you mean ${near}?`),
+      (near === undefined ? helpWithoutMatch(command, written, names) : `Did you mean ${near}?`),
   );
 }
 
-function checkedValue(option: Option, value: string | undefined, isRepeated: boolean): string {
+function helpWithoutMatch(command: Command, written: string, names: readonly string[]): string {
+  const readsClusterFile = command.options.some(({ name }) => name === "cluster");
+  if (readsClusterFile && ["-f", "--file"].includes(written)) return takesFile(command.name);
+  if (readsClusterFile && ["-n", "--namespace"].includes(written)) return setsNamespace;
+  return `Remove it, or use one of these, which \`milvusc ${command.name} --help\` explains: ${names.join(", ")}.`;
+}
+
+function checkedValue(
+  command: Command,
+  option: Option,
+  value: string | undefined,
+  isRepeated: boolean,
+): string {
   const { name, value: placeholder, many, choices } = option;
   if (placeholder === undefined) {
     if (value !== undefined) throw new UsageError(`--${name} does not take a value`);
     return "";
   }
-  if (!value) throw new UsageError(`missing value: --${name} ${placeholder}`);
+  if (!value) {
+    const known = choices === "targets" ? targetEntries.map((target) => target.name) : choices;
+    const help = typeof known === "object" ? `Use one of: ${known.join(", ")}.` : undefined;
+    throw new UsageError(`missing value: --${name} ${placeholder}`, help);
+  }
   if (isRepeated && !many) throw new UsageError(`--${name} may be used only once`);
   const meant = option.aliases?.get(value) ?? value;
   if (typeof choices === "object" && !choices.includes(meant)) {
-    const { help } = unknownName("value", meant, choices);
+    const help =
+      foreignOptions[`${command.name} --${name} ${meant}`] ??
+      unknownName("value", meant, choices).help;
     throw new UsageError(`--${name} doesn't accept "${meant}"`, help);
   }
   return meant;
@@ -144,7 +181,8 @@ function checkedValue(option: Option, value: string | undefined, isRepeated: boo
 function checkOperands(command: Command, given: readonly string[]): void {
   const { name, operands, options, usage } = command;
   const form = `Use \`milvusc ${name} ${usage[0]}\`.`;
-  if (given.length < operands.least) throw new UsageError(`missing ${operands.what}`, form);
+  const missing = given.length === 0 ? operands.what : `a second ${operands.what}`;
+  if (given.length < operands.least) throw new UsageError(`missing ${missing}`, form);
   if (given.length > operands.most)
     throw new UsageError(`unexpected argument "${given[operands.most]}"`, form);
   const lists = (choices: Choices | undefined, word: string) =>

@@ -51,7 +51,7 @@ import { runRulesFor } from "./rules/chosen.ts";
 import type { Finding, Rule } from "./rules/rule.ts";
 import type { MergedFindings } from "./rules/run.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
-import { clusterAt } from "./syntax/find.ts";
+import { clusterAt, locate } from "./syntax/find.ts";
 
 /** Inputs of `resolve`. The compiler does not access files itself. */
 export interface ResolvePlan {
@@ -228,7 +228,7 @@ export function check(resolution: Resolution, plan: CheckPlan): Checked {
     },
   );
 
-  const repaired = withReplacements(checked).map(withRepeatsFixed);
+  const repaired = withReplacements(withoutFollowers(checked, diagnostics)).map(withRepeatsFixed);
   const advised = withOwnFixes(repaired, bound, faulty.length > 0);
   const sorted = withoutRepeats(sortDiagnostics(inFiles(advised).flatMap(adaptedToIr)));
   return {
@@ -238,3 +238,23 @@ export function check(resolution: Resolution, plan: CheckPlan): Checked {
     diagnostics: mergeSimilar(withoutGuesses(sorted, (code) => Object.hasOwn(syntaxCodes, code))),
   };
 }
+
+/**
+ * The rules see a statement without its invalid settings. So their warnings about it would be false, as in "`monitor`
+ * has no `alert`" for an `alert` with a wrong URL. `earlier` are the diagnostics from before the rules.
+ */
+function withoutFollowers(
+  all: readonly Diagnostic[],
+  earlier: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const invalid = earlier.filter((one) => isError(one) && invalidCodes.includes(one.code));
+  const owners = new Set(invalid.flatMap(({ primary }) => locate(primary)?.parent?.item ?? []));
+  if (owners.size === 0) return all;
+
+  return all.filter((finding) => {
+    const item = isError(finding) ? undefined : locate(finding.primary)?.item;
+    return item === undefined || !owners.has(item);
+  });
+}
+
+const invalidCodes = ["unknown-statement", "invalid-arguments", "invalid-value"];

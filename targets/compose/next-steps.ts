@@ -18,6 +18,7 @@ import {
   publishedEndpoint,
 } from "../../src/compiler/model/queries.ts";
 import { entrancesTo, type ReachTable } from "../../src/compiler/model/reach.ts";
+import { manual } from "../../src/compiler/model/schedule.ts";
 import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
 import { serviceOf } from "../../src/compiler/model/service-names.ts";
 import { profilesOf } from "../../src/compiler/model/service-profiles.ts";
@@ -54,6 +55,7 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
     return [
       ...missing,
       ...(written.isRoutineChange ? start : apply),
+      ...cronSteps(deployment, written),
       ...(written.hasNewAddress ? addresses(layout, reachOf(layout, written.project)) : []),
     ];
 
@@ -68,10 +70,18 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
     ...missing,
     ...start,
     ...(hasNeighbour ? [beside] : []),
+    ...cronSteps(deployment, written),
     ...addresses(layout, table),
     ...firewallNotes(deployment, table),
     ...(outbound === undefined ? [] : [`Note:     ${outbound}`]),
   ];
+}
+
+/** Compose has no scheduler, so a scheduled backup doesn't run until the user installs its cron line. */
+function cronSteps({ folderBackup, components }: Deployment, written: Written): readonly string[] {
+  const schedules = [folderBackup, ...components].map((one) => one?.schedule ?? manual);
+  if (schedules.every((schedule) => schedule === manual)) return [];
+  return [`Backups:  only run once you've added the cron line from ${stepsPath(written.folder)}`];
 }
 
 /** docs.docker.com/engine/network/packet-filtering-firewalls */

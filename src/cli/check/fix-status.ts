@@ -46,7 +46,7 @@ export async function fixStatusOf(
       ? remaining?.has(keyOf(diagnostic))
       : hasFixed && call.has("unsafe-fixes");
     if (hasFailed) return skippedStatus("it would lead to another error");
-    return fix.safe && remaining ? `applied by ${flags}` : `try ${flags}`;
+    return fix.safe && remaining ? `${flags} can do this` : `try ${flags}`;
   };
 }
 

@@ -40,7 +40,7 @@ export function summaryOf(
     partly > 0 && `${counted(partly, "deployment")} could only be partly checked`,
     unchecked > 0 && `${counted(unchecked, "file")} could not be checked`,
     closed > 0 && `${counted(closed, "folder")} could not be read`,
-    foreign > 0 && `${counted(foreign, "file doesn't", "files don't")} deploy Milvus`,
+    foreign > 0 && `didn't recognize Milvus in ${counted(foreign, "file")}`,
     excluded > 0 && `.milvusc.yaml excludes ${counted(excluded, "file")}`,
     skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
     diagnostics.length > 0 && describeFixes(offer),

@@ -383,6 +383,10 @@ async function finish(
     const advice = shown.length > 0 ? adviseProduction(call, outcome) : "";
     host.writeError(renderReport(shown, style, summary, fixStatus, short, advice));
   }
+  if (call.has("fix") && !call.has("fix-yaml") && tally.programs === 0 && tally.deployments > 0)
+    host.writeError(
+      "Nothing was changed, because --fix only edits cluster files. For YAML, use --fix-yaml.\n",
+    );
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
   return exitCodeOf(verdict);
 }

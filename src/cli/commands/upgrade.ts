@@ -130,7 +130,7 @@ async function writeScript(
 
 async function printUpgrade(typed: Call): Promise<number> {
   const { host, operands } = typed;
-  const to = wantedVersion(typed.value("to"));
+  const to = wantedVersion(typed.value("to"), operands);
   if (operands.includes(standardInput))
     throw new UsageError("cannot plan an upgrade from standard input");
   const opened = new Sources(host, typed.value("root"));
@@ -288,8 +288,11 @@ function difference(before: string, after: string, file: string): string {
   return unifiedDifference(before, after, file, file);
 }
 
-function wantedVersion(text: string | undefined): string {
+function wantedVersion(text: string | undefined, operands: readonly string[]): string {
   const newest = lines.map((line) => line.newest).join(", ");
+  const misplaced = operands.find((word) => /^v?\d+\.\d[\d.]*$/.test(word));
+  if (text === undefined && misplaced !== undefined)
+    throw new UsageError("the version must follow --to", `Use \`--to ${misplaced}\`.`);
   if (text === undefined)
     throw new UsageError(
       "missing the version to upgrade to",

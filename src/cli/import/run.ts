@@ -234,11 +234,17 @@ function aboutEdit(files: readonly EditedFile[]): readonly string[] {
   return [...new Set(phrases)];
 }
 
-function aboutTheRest({ name }: ProgramFile, { diagnostics, files }: ImportResult): string {
+function aboutTheRest(
+  { name, isWritten }: ProgramFile,
+  { diagnostics, files }: ImportResult,
+): string {
   const count = diagnostics.filter(({ severity }) => severity === "warning").length;
   const sentences = [
     ...(count > 0
-      ? [`\`milvusc check ${pathWord(name)}\` shows ${counted(count, "warning")}.`]
+      ? [
+          `${isWritten ? "" : "Once you've saved the file, "}\`milvusc check ${pathWord(name)}\` will show ` +
+            `${counted(count, "warning")}.`,
+        ]
       : []),
     ...(files ? [] : ["--verbose lists every difference."]),
   ];

@@ -35,6 +35,7 @@ export const bindCodes = defineCodes({
       surplus: message`unexpected argument "${"found"}": expected ${"usages"}`,
       guess: message`unexpected argument "${"found"}" for "${"name"}"`,
       word: message`expected ${"words"}, found "${"found"}"`,
+      password: message`the root password can't be written in a cluster file`,
       items: message`missing "," between the items of "${"name"}"`,
       nameless: message`missing "${"name"}" before this list`,
       list: message`"${"name"}" doesn't accept a list`,

@@ -108,7 +108,12 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   },
   "external-kind": { ...matching(/^[a-z0-9-]+$/), meant: knownInLowerCase },
   folder: matching(/^(?:\.{0,2}|~)\/[^\p{Cc}\u2028\u2029]+$/u),
-  "host-name": matching(subdomain),
+  "host-name": {
+    ...matching(subdomain),
+    meant: (text) => /^https?:\/\/([^/:]+)\/?$/.exec(text)?.[1],
+    // The scheme may stand for a `tls` setting that is still missing.
+    isAmbiguous: () => true,
+  },
   "host-port": {
     read: readHostPort,
     meant: (text) => /^(.+):\d+$/.exec(text)?.[1],

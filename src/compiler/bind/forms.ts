@@ -7,6 +7,7 @@ import {
   notInherited,
 } from "../../../grammar/entry.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
+import { listedWithOr } from "../../base/text/lists.ts";
 import type * as ast from "../syntax/ast.ts";
 
 export type Match =
@@ -125,8 +126,7 @@ export function describeForms(entry: Entry): string {
 
 /** Returns code as a choice: "`server`, `mutual` or `off`". */
 export function listChoices(texts: readonly string[]): string {
-  const spans = [...new Set(texts)].map((text) => `\`${text}\``);
-  return [spans.slice(0, -1).join(", "), spans.at(-1)].filter(Boolean).join(" or ");
+  return listedWithOr([...new Set(texts)].map((text) => `\`${text}\``));
 }
 
 /** Describes the allowed statements for an error message, such as "`network NAME internal` or `network NAME`". */

@@ -89,7 +89,7 @@ export function reportUnreadable(
   { problem, text }: LoadProblem,
   fixes: readonly Fix[] = [],
 ): void {
-  const help = problem === "outside" ? outsideHelp : undefined;
+  const help = problem === "outside" ? outsideHelp : fixes.length === 0 ? missingHelp : undefined;
   report("invalid-import", problem, {
     at,
     params: { file, root: text, problem: text },
@@ -97,6 +97,8 @@ export function reportUnreadable(
     fixes,
   });
 }
+
+const missingHelp = "Check the path, which is relative to the folder of this cluster file.";
 
 const outsideHelp =
   "Imports can only read files inside the root folder. To choose a different folder, pass `--root DIR`.";

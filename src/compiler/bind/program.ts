@@ -240,7 +240,9 @@ function reportUnknownParent(
     at: parent.span,
     params: { name: parent.text },
     fixes: nearestFix(parent.span, near),
-    help: near ? undefined : "Import the file that declares it.",
+    help: near
+      ? undefined
+      : `Declare it in this file with \`cluster ${parent.text} < … >\`, or put \`import "FILE.mvs"\` at the top.`,
   });
 }
 

@@ -135,7 +135,8 @@ function gapBefore({ source, start }: Span): string {
 
 export function reportUpperCase(report: BindReport, { text, span }: ast.Text): void {
   const lower = text.toLowerCase();
-  const fixes = isName(lower) ? [writeFix(span, lower)] : [];
+  const meant = lower.replaceAll("_", "-");
+  const fixes = isName(meant) ? [writeFix(span, meant, meant === lower)] : [];
   report("invalid-name", "upper", { at: span, params: { found: text }, fixes });
 }
 
@@ -168,7 +169,9 @@ export function reportWrongArguments(
     const isSurplus = match.words.join() === "and";
     // A long list of forms would only distract from the one that the help gives.
     const isAnswered = advice !== undefined && entry.forms.length > 3;
-    report("invalid-arguments", isSurplus || isAnswered ? "guess" : "word", {
+    const isPassword = name === "root" && /^root\s+"[^$]/.test(textOfSpan(written.span));
+    const variant = isSurplus || isAnswered ? "guess" : "word";
+    report("invalid-arguments", isPassword ? "password" : variant, {
       at: value.span,
       params: {
         name,

@@ -55,7 +55,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
     (near !== undefined
       ? undefined
       : isProduct
-        ? `List dependencies in a \`storage\` statement, such as \`storage ${text}\`.`
+        ? `Put \`storage\` in front of a data store's name, as in \`storage ${text}\`.`
         : `${knownHere(scope.known)} ${isTooMany ? ownSettings : describeOtherWays(text, scope)}`);
   report("unknown-statement", scope.owner === undefined ? "statement" : "setting", {
     at: span,
@@ -87,6 +87,8 @@ function lacksOnlyStorage(written: ast.Entry, { surroundings }: Scope): boolean 
   const { text } = written.name;
   if (surroundings.stores.includes(text) || own(statements.monitor.settings ?? {}, text))
     return false;
+  // `etcd x3` also needs its count in parentheses.
+  if (written.items.some(({ values }) => values.length > 0)) return false;
   return innerEntries(written).every(({ name }) =>
     own(statements.storage.settings ?? {}, name.text),
   );

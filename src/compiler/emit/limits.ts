@@ -32,8 +32,10 @@ export function asAssumedLimit(limit: Diagnostic): Diagnostic {
       why: "`milvusc build --target compose` will fail for this cluster.",
     }),
     message: namesTarget ? message : `on Compose, ${message}`,
-    help: advises?.includes("target k8s { }")
-      ? help
-      : `${help} If the cluster is only for Kubernetes, add \`target k8s { }\`.`.trimStart(),
+    // A note asks for no edit, so it needs no way out.
+    help:
+      severity === "note" || advises?.includes("target k8s { }")
+        ? limit.help
+        : `${help} If you deploy to Kubernetes instead, add \`target k8s { }\`, so that milvusc stops checking for Compose.`.trimStart(),
   };
 }

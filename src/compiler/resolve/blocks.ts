@@ -155,7 +155,9 @@ function reportUnknownCode(
   code: BoundValue,
   known: readonly string[],
 ): void {
-  const near = suggest(code.text, known);
+  // `missing-auth` is closer to `missing-gpu` than to the code that it abbreviates.
+  const longer = known.filter((one) => one.startsWith(code.text));
+  const near = suggest(code.text, longer.length === 1 ? longer : known);
   report("unknown-code", "unknown", {
     at: code.span,
     params: { code: code.text },

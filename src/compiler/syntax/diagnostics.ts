@@ -137,7 +137,7 @@ export const syntaxCodes = defineCodes({
       bare: message`${"found"} must be quoted`,
       quotes: message`strings must use double quotes`,
       range: message`the range ${"found"} must be written with ".."`,
-      variable: message`use "env ${"name"}" to read an environment variable`,
+      variable: message`a cluster file doesn't use "$" to read the environment variable ${"name"}`,
       open: message`missing closing quote`,
       escape: message`invalid escape sequence "\\${"found"}"`,
       localhost: message`"localhost" is not an IP address`,

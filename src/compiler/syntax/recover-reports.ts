@@ -48,7 +48,8 @@ export function reportStray({ source, report }: Reporter, token: IToken): void {
     help: /\.ya?ml$/.test(source.name)
       ? "This is a YAML file, not a cluster file. You can pass it to `milvusc check` or `milvusc diff`, or " +
         "convert it with `milvusc import`."
-      : "Put statements inside a cluster: `cluster NAME standalone < … >`.",
+      : "Put statements inside a cluster: `cluster NAME standalone < … >`. To share them between clusters, put " +
+        "them in `cluster base < … >`, and start the others with `cluster NAME standalone extends base <`.",
   });
 }
 

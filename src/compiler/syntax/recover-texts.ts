@@ -163,7 +163,7 @@ function variable({ source, report }: Reporter, token: IToken): IToken[] {
   report("unquoted-text", "variable", {
     at: span,
     params: { name },
-    help: "Use `env NAME` without quotes. Only some settings can read an environment variable, and only on Compose.",
+    help: `Use \`env ${name}\`. That only works on Compose, and only for some settings.`,
     fixes: [writeFix(span, text, isName && isWholeValue)],
   });
   const end = part(token, token.image.length, token.image.length);

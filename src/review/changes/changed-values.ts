@@ -41,9 +41,8 @@ export function listChangedValues(
 
 /** What milvusc generates to deliver a setting. */
 function isMechanics(label: string): boolean {
-  return (
-    ["command", "configs", "NO_PROXY", "no_proxy"].includes(label) || label.startsWith(checkPrefix)
-  );
+  const fields = ["command", "configs", "cap_add", "cap_drop", "security_opt"];
+  return [...fields, "NO_PROXY", "no_proxy"].includes(label) || label.startsWith(checkPrefix);
 }
 
 /** Lets the first value stand for the mechanics too, because the user wrote only that value. */

@@ -92,10 +92,10 @@ async function refuse(change: Change, difference: Difference): Promise<Change> {
 }
 
 function explainAllow({ code, stopsBuild }: Change, allow: string, target: string): string {
-  const result = stopsBuild
-    ? "`milvusc build` will keep refusing it"
-    : "`milvusc diff --fail-on` will keep failing on it";
-  if (code !== "missing-secret") return `If you keep this change, also add ${allow}, or ${result}.`;
+  if (code !== "missing-secret")
+    return stopsBuild
+      ? `If you keep this change, also add ${allow}, or \`milvusc build\` will keep refusing it.`
+      : `If your CI runs \`milvusc diff --fail-on\`, let this change pass by adding ${allow}.`;
 
   return isKubernetes(target)
     ? `\`milvusc diff\` doesn't check the running cluster, so confirm that you've done this by adding ${allow}.`

@@ -37,9 +37,9 @@ export async function checkFolder(folder: SelectedFolder, run: CheckRun): Promis
   const ignored = programsIn(path, sources, projects);
   if (ignored.length + sources.diagnostics.length > 0) return { programs: sources.open(ignored) };
   throw new UsageError(
-    `found no cluster files (.mvs) in ${path}, and no YAML files that deploy Milvus`,
-    "To see why a file wasn't recognized, pass it by name. The search skips " +
-      "files that .gitignore or .milvusc.yaml excludes.",
+    `found no cluster files (.mvs) in ${path === "." ? "this folder" : path}, and no YAML files that deploy Milvus`,
+    "To create a cluster file, run `milvusc init`. To see why a file wasn't recognized, pass it by name. The " +
+      "search skips files that .gitignore or .milvusc.yaml excludes.",
   );
 }
 

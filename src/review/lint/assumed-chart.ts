@@ -30,9 +30,7 @@ export function markChartAssumptions(
     alternatives.every((others) =>
       others.some((other) => other.code === code && other.primary.start === primary.start),
     );
-  const hint =
-    `This finding assumes Helm chart ${view.chart?.text}. If you use a ` +
-    "different version, pass it with `--chart`.";
+  const hint = `(This assumes Helm chart ${view.chart?.text}. To check another, add \`--chart VERSION\`.)`;
   return findings.map((finding) =>
     !needsTrial(finding) || holdsForAll(finding)
       ? finding

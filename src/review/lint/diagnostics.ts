@@ -161,6 +161,7 @@ export const fileCodes = defineCodes({
     messages: {
       none: message`no Milvus found in this file`,
       because: message`no Milvus found in this file: ${"reason"}`,
+      values: message`this file wasn't checked, because its keys don't show whether it's for the Milvus Helm chart`,
     },
     examples: { wrong: "services:\n  web:\n    image: nginx:1.27\n", right: values(publicMinio) },
   },

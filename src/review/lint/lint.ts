@@ -265,14 +265,21 @@ function withFieldErrors({ view, reading }: FoundDeployment, result: LintResult)
   return { ...result, state: "invalid", diagnostics: [...result.diagnostics, ...errors] };
 }
 
+const chartOption = "`--chart VERSION` (`helm list` shows your chart's version)";
+
 function whyForeign({ sources, view }: FoundDeployment): Diagnostic {
   const start = spanOf(sources[0], 0, 0);
+  if (view === undefined && /values[^\\/]*$/i.test(sources[0].name))
+    return diagnosticOf("no-milvus", fileCodes["no-milvus"], "values", {
+      at: start,
+      help: `If it is, run the command again with ${chartOption}.`,
+    });
   if (view === undefined)
     return noMilvus(
       start,
-      "it isn't a Compose file, a Kubernetes manifest or a values file for the Milvus Helm chart",
-      "A Compose file needs a `services:` key. If these are values for the " +
-        "Milvus Helm chart, pass the chart version with `--chart`.",
+      "milvusc doesn't recognize it as a Compose file, a Kubernetes manifest or values for the Milvus Helm chart",
+      `If these are Helm values, run the command again with ${chartOption}. If it's a ` +
+        "Compose file, it needs a `services:` key.",
     );
   const hidden = view.unread.find(({ hides }) => hides !== "settings");
   return noMilvus(hidden?.at ?? start, hidden?.why);
@@ -287,11 +294,10 @@ export function noMilvus(at: Span, reason?: string, help?: string): Diagnostic {
 }
 
 function otherChartNote(at: Span, { name }: SourceFile = at.source): Diagnostic {
-  const why =
-    "it doesn't use the official Milvus Helm chart, so milvusc doesn't know what its values mean";
+  const why = "its values seem to be for a different chart than the official Milvus Helm chart";
   const help =
-    "To check the rendered chart, run `helm template … | milvusc check -`. If it's a " +
-    "copy of the official chart, check the values with `--chart VERSION`. If it's a new " +
-    "major version of the official chart, update milvusc.";
+    `If they are for the official chart or a copy of it, run the command again with ${chartOption}. ` +
+    "For any other chart, check what it renders, with `helm template … | milvusc check -`. For a new major " +
+    "version of the official chart, update milvusc.";
   return uncheckedNote({ why, at, help }, name === at.source.name ? undefined : `${name} was`);
 }

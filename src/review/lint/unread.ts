@@ -60,7 +60,7 @@ function describeInexactVersion(view: View): Omit<UnreadPart, "at"> {
   if (milvus.kind === "unknown")
     return {
       why: milvus.why,
-      help: `Pass the version with \`--milvus\`${chart ? " or `--chart`" : ""}.`,
+      help: `Run the command again with \`--milvus VERSION\`${chart ? " or `--chart VERSION`" : ""}.`,
     };
 
   const [prerelease] = listPrereleases(view);

@@ -1,7 +1,7 @@
 /** Decides where a fix is shown, so that it is shown once: in the help, in its title, or as changed lines. */
 import type { Diagnostic, Fix } from "../diagnostic.ts";
 
-/** Says whether a command applies a fix, such as "applied by --fix". */
+/** Says whether a command applies a fix, such as "--fix can do this". */
 export type FixStatus = (fix: Fix, diagnostic: Diagnostic) => string | undefined;
 
 /** The options of `check` that apply a fix. Undefined if only the user can decide on it. */

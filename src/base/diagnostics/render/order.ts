@@ -38,9 +38,15 @@ function stakeRank({ code }: Diagnostic): number {
   return index === -1 ? stakes.length : index;
 }
 
+/** A misspelled field comes first, because other findings may only follow from it. */
+function typoRank({ code, severity }: Diagnostic): number {
+  return code === "unknown-field" && severity === "error" ? 0 : 1;
+}
+
 /** For a stable sort: lost data, a failed start, then by severity, and within that by what is at stake. */
 export function compareConsequences(one: Diagnostic, other: Diagnostic): number {
   return (
+    typoRank(one) - typoRank(other) ||
     harmRank(one) - harmRank(other) ||
     severityRank[one.severity] - severityRank[other.severity] ||
     (one.harm ? 0 : stakeRank(one) - stakeRank(other))

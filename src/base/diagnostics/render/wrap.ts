@@ -38,7 +38,7 @@ export function wrapLine(line: string, { columns }: Width, indent?: number): str
   const glued = line
     .replace(/^ +| {2,}(?=\S)/g, (spaces, at) => (at > head.length + 12 ? spaces : glueOf(spaces)))
     .replace(/`[^`]*`/g, (span) =>
-      commandSpan.test(span) || widthOf(span) < room / 2 ? glueOf(span) : span,
+      commandSpan.test(span) || widthOf(span) < (room * 2) / 3 ? glueOf(span) : span,
     );
 
   const [first = ""] = wrap(glued, room + start.length);

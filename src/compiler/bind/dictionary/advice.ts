@@ -49,7 +49,7 @@ export function adviceFor(answer: Answer, question: Question): Translation {
     if (path[0] === "target compose" && hasOnlyKubernetes) notes.add("This only works on Compose.");
   }
   const statement = merged(paths.map((path) => path.slice(shared)));
-  for (const note of explainPlaceholders(statement)) notes.add(note);
+  for (const note of explainPlaceholders(statement, question.targets)) notes.add(note);
   if (statement === question.written?.name.text) notes.add("It needs nothing after its name.");
   const rest = [`\`${statement}\`.`, ...notes].join(" ");
   if (shared === question.around.length)

@@ -16,6 +16,17 @@ export const composeTerms: readonly Term[] = [
     write: 'ROLE > alias "$NAME"',
     note: "This adds a host name. To name the container itself, use `container-name` in `target compose`.",
   },
+  {
+    words: "| container_name",
+    in: "target",
+    write: "target compose > container-name CLIENT $NAME",
+  },
+  {
+    words: "| namespace",
+    in: "target",
+    write: "target compose > project $NAME",
+    note: "Compose has projects instead of namespaces.",
+  },
   { words: "| hostname", in: "role storage attu", write: 'ROLE > alias "$NAME"' },
   {
     words: "| depends_on",

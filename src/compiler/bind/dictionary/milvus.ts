@@ -128,6 +128,16 @@ export const milvusTerms: readonly Term[] = [
     words: `| ${kind}Coordinator`,
     write: `${kind}coord { … }`,
   })),
+  {
+    words: "| release",
+    in: "target",
+    note: "Remove this setting, because only `target helm` has a release. `target operator` has `name` instead.",
+  },
+  {
+    words: "| kubernetes kubeVersion kubernetesVersion",
+    in: "target",
+    write: "target k8s > version $VERSION",
+  },
   { words: "| releaseName", write: "target helm > release $NAME" },
   { words: "| chartVersion targetRevision", write: "target helm > chart $VERSION" },
   {

@@ -1,23 +1,47 @@
 /** Explains the placeholders in a suggested statement that its own words don't explain. */
 
-export const storeLoginNote =
-  "NAME is any name for the Secret that holds the user and password, which keeps them out of this file. On " +
-  "Compose, put them in `.env`, as the generated `.env.example` shows. On Kubernetes, create the Secret with " +
-  "the entries `accesskey` and `secretkey`.";
+/** What a secret holds, and how the user provides it on each platform. */
+interface SecretUse {
+  readonly holds: string;
+  readonly compose: string;
+  readonly kubernetes: string;
+}
 
-export const certificateNote =
-  "NAME is any name for the Secret that holds both the certificate and its key. On Compose, save your files as " +
-  "`secrets/NAME/tls.crt` and `secrets/NAME/tls.key`, next to the generated compose.yaml. On Kubernetes, " +
-  "create a TLS Secret with that name.";
+const storeLogin: SecretUse = {
+  holds: "the user and password",
+  compose: "put them in `.env` (`milvusc build` will print the variables to set)",
+  kubernetes: "create a Secret with that name and the keys `accesskey` and `secretkey`",
+};
 
-const notes: readonly (readonly [RegExp, string])[] = [
-  [/\bcredentials secret NAME/, storeLoginNote],
-  [
-    /\broot secret NAME/,
-    "NAME is any name for the Secret that holds the root password, which keeps it out of this file. On Compose, " +
-      "put the password in `.env`, as shown in the `.env.example` that `milvusc build` writes. On Kubernetes, " +
-      "create that Secret.",
-  ],
+const rootPassword: SecretUse = {
+  holds: "the root password",
+  compose: "put the password in `.env` (`milvusc build` will print the variable to set)",
+  kubernetes: "create a Secret with that name and the key `password`",
+};
+
+const certificate: SecretUse = {
+  holds: "the certificate and its key",
+  compose: "save them as `secrets/NAME/tls.crt` and `secrets/NAME/tls.key`, next to compose.yaml",
+  kubernetes: "create a TLS Secret with that name",
+};
+
+/** A cluster without a `target` block may be meant for either platform. */
+function explainSecret(use: SecretUse, targets: readonly string[]): string {
+  const name = `NAME is a name that you choose for ${use.holds}.`;
+  const kubernetes = targets.filter((target) => target !== "compose");
+  if (targets.length > 0 && kubernetes.length === 0) return `${name} Then ${use.compose}.`;
+  if (targets.length > 0 && kubernetes.length === targets.length)
+    return `${name} Then ${use.kubernetes}.`;
+  return `${name} On Compose, ${use.compose}. On Kubernetes, ${use.kubernetes}.`;
+}
+
+export const storeLoginNote = explainSecret(storeLogin, []);
+export const certificateNote = explainSecret(certificate, []);
+
+const notes: readonly (readonly [RegExp, string | SecretUse])[] = [
+  [/\bcredentials secret NAME/, storeLogin],
+  [/\broot secret NAME/, rootPassword],
+  [/\bcertificate secret NAME/, certificate],
   [
     /\broot secret NAME "KEY"/,
     'KEY is the name of the entry in the Secret, not the password itself. It defaults to "password", so ' +
@@ -30,6 +54,12 @@ const notes: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export function explainPlaceholders(statement: string): readonly string[] {
-  return notes.flatMap(([placeholder, note]) => (placeholder.test(statement) ? note : []));
+/** `targets` are those that the cluster has a block for. */
+export function explainPlaceholders(
+  statement: string,
+  targets: readonly string[],
+): readonly string[] {
+  return notes
+    .filter(([placeholder]) => placeholder.test(statement))
+    .map(([, note]) => (typeof note === "string" ? note : explainSecret(note, targets)));
 }

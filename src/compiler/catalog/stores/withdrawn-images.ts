@@ -84,9 +84,10 @@ export function adviseSuccessor(
     );
   if (isClientImage(image)) return `Switch to ${successor}, and test your scripts with it.`;
 
+  const fork = successor === siloImage && originOf(image) === "minio" ? ", a fork of MinIO" : "";
   return isSameRelease(image, successor)
     ? `Switch to ${successor}, which is a public copy of the same release.`
-    : `Copy the image to your own registry, or make a backup and switch to ${successor}.`;
+    : `Copy the image to your own registry, or make a backup and switch to ${successor}${fork}.`;
 }
 
 export function hasOldFormat(minioRelease: string): boolean {

@@ -50,9 +50,12 @@ export function checkShared(
   checkInternal(layout, table, limits);
   checkBackupFolder(deployment, limits);
   // Only Compose can read the user's environment variables.
-  const help = 'Use the literal value, or use `secret "NAME"` for a password or key.';
-  for (const { variable, at } of environmentUses(deployment, target, input))
+  for (const { variable, at } of environmentUses(deployment, target, input)) {
+    const help =
+      `Replace \`env ${variable}\` with the value itself. For a password or key, replace it with ` +
+      '`secret "NAME"`, and create a Kubernetes Secret with that name.';
     limits.unsupported("environment", at, { variable }, help);
+  }
   checkMounts(deployment, target, limits);
   checkAccess(layout, table, limits);
   checkClients({ input, layout, table, limits });

@@ -27,6 +27,14 @@ const messages = {
   elsewhere: message`Milvus connects to "${"host"}", but that Service is in another namespace, "${"namespace"}"`,
 };
 
+/** The fields for the address of an external data store, in the chart's values or in the operator's resource. */
+function addressFields(product: string, isChart: boolean): string {
+  if (product === "etcd") return '`endpoints: ["HOST:2379"]`';
+  if (product === "kafka")
+    return isChart ? '`brokerList: "HOST:9092"`' : '`brokerList: ["HOST:9092"]`';
+  return isChart ? "`host` and `port`" : '`endpoint: "HOST:PORT"`';
+}
+
 export const unknownHost = defineFileRule({
   code: "unknown-host",
   severity: "warning",
@@ -78,7 +86,8 @@ export const unknownHost = defineFileRule({
         report("empty", {
           ...place,
           params: { what },
-          help: "Add the host and port of the external data store.",
+          why: "Milvus can't start without it.",
+          help: `Add ${addressFields(store.product, view.chart !== undefined)} to its section.`,
         });
       else if (view.chart !== undefined && address?.at === undefined)
         report("off", {

@@ -202,7 +202,10 @@ function helpForEntry({ ports }: Workload, target: number, right: number): strin
   const isSwapped = published === undefined || currentText(published) === String(right);
   const host = address?.text.replace(/^[\da-f]*:.*/, "[$&]");
   const entry = [...(host ? [host] : []), isSwapped ? target : published.text, right].join(":");
-  return `Use \`${entry}\`. The host port comes first, then the container port.`;
+  const onSamePort = [...(host ? [host] : []), right, right].join(":");
+  return published !== undefined && isSwapped
+    ? `The second port is the container's, so use \`${onSamePort}\`. For port ${target} on the host, use \`${entry}\`.`
+    : `Use \`${entry}\`. The host port comes first, then the container port.`;
 }
 
 function helpForDead({ product }: Workload, port: number): string {

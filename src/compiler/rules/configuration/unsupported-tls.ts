@@ -23,7 +23,7 @@ export const unsupportedTls = defineRule({
   help: "Remove the key. For an external data store, put `tls on` in its `external` statement.",
   source: "milvus-io/milvus#24864; configs/milvus.yaml (etcd.ssl, minio.useSSL, kafka.ssl)",
   messages: {
-    plain: message`"${"key"}" is ${"value"}, but the bundled ${"product"} only accepts unencrypted connections`,
+    plain: message`"${"key"}" is ${"value"}, but this cluster's ${"product"} only accepts unencrypted connections`,
     authority: message`Milvus ${"version"} has no setting for a custom CA certificate for ${"name"}`,
   },
   examples: {
@@ -49,7 +49,7 @@ export const unsupportedTls = defineRule({
   },
   yaml: {
     via: "view",
-    help: "Turn off TLS for this connection, or give the data store a certificate.",
+    help: "Remove this setting, or give the data store a TLS certificate.",
     examples: {
       wrong: { standalone: 'MINIO_USE_SSL: "true"' },
       right: {},

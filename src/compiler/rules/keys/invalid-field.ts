@@ -1,4 +1,4 @@
-import { listed } from "../../../base/text/lists.ts";
+import { listed, listedWithOr } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { get, spanOfNode, textAt, type YamlNode } from "../../read/node.ts";
 import { defineFileRule, message } from "../rule.ts";
@@ -97,7 +97,9 @@ function typeWording(wrong: Walked["mistyped"][number], { isMain }: LintContext)
     const value = textAt(node);
     return {
       problem: value === undefined ? "must be a single word" : `can't be "${value}"`,
-      help: didYouMean(value ?? "", words) ?? `Use one of ${listed(words)}.`,
+      help:
+        didYouMean(value ?? "", words) ??
+        `Use ${listedWithOr(words.map((word) => `\`${word}\``))}.`,
       // The operator's definition does not have the words of Kubernetes' own types.
       isLate: part.tool === "the operator" && !parent?.type.startsWith("Milvus"),
       ...(part.tool === "the chart" && {

@@ -89,8 +89,8 @@ const demands = (): readonly Demand[] => [
       const { limits, requests } = resourcesOf(node);
       return Number(requests[key as "cpu"]?.text) > Number(limits[key as "cpu"]?.text);
     },
-    "has a request that is higher than its limit",
-    "Lower the request, or raise the limit.",
+    "is higher in `requests` than in `limits`",
+    "Lower the value in `requests`, or raise the one in `limits`.",
   ),
   where(
     "ResourceRequirements.requests.*",

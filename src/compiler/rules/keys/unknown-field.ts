@@ -91,5 +91,7 @@ function homeOf(key: string, { parent, fields, part }: Typed): string | undefine
   const [home, other] = [...fields].filter(([, { types }]) =>
     types.some((type) => part.schema.fieldsOf(type.replace("[]", ""))?.has(key)),
   );
+  if (fields.has("limits") && fields.has("requests") && ["cpu", "memory"].includes(key))
+    return "Move it under `requests` or `limits`.";
   return home && !other && !fields.has(`${key}s`) ? `Move it under \`${home[0]}\`.` : undefined;
 }

@@ -18,8 +18,8 @@ export const unusedStore = defineFileRule({
     address: message`"${"key"}" has no effect, because Milvus uses ${"used"}`,
     awaited: message`Milvus waits for ${"name"} to start, but uses ${"used"} instead`,
     unused: message`the Helm chart deploys ${"name"} unless it's turned off, but Milvus uses ${"used"} instead`,
-    newer: message`Helm chart ${"since"} and later deploy ${"name"} regardless of this section, but Milvus uses
-      ${"used"} instead`,
+    newer: message`this section doesn't turn off ${"name"}, which Helm chart ${"since"} and later deploy although Milvus
+      uses ${"used"}`,
   },
   examples: {
     wrong: values("minio: { mode: standalone }", "woodpecker: { enabled: true }"),
@@ -80,7 +80,7 @@ export const unusedStore = defineFileRule({
       const old = node === undefined && name !== product ? get(view.root, product) : undefined;
       // If the values never mention this store, point at the section that chose the other one.
       const choice = node === undefined ? get(view.root, store.product) : undefined;
-      const turnOff = `\`${name}.enabled: false\`, as long as it has never stored data for this cluster.`;
+      const turnOff = `\`${name}.enabled: false\`, unless ${name} already has data of this cluster.`;
       // `unsafe-woodpecker-store` advises to use this very queue.
       const isSaferQueue =
         store.kind === "queue" && view.mode === "distributed" && findUnsafeLogStore(view.stores);
@@ -89,8 +89,7 @@ export const unusedStore = defineFileRule({
         component: product,
         params: { name, used, since: offSince[product] ?? "" },
         help: isSaferQueue
-          ? `Switch to ${name}, because Woodpecker can lose rows on this object store (see ` +
-            `\`milvusc explain unsafe-woodpecker-store\`). Only if you keep Woodpecker, set ${turnOff}`
+          ? `If you switch to Pulsar, as \`unsafe-woodpecker-store\` advises, keep it. Otherwise, set ${turnOff}`
           : `Set ${turnOff}`,
       });
     }

@@ -27,7 +27,7 @@ export const credentialMismatch = defineRule({
   messages: {
     differ: message`${"component"} logs in to ${"store"} with a different ${"what"} than ${"store"} expects`,
     both: message`${"component"} logs in to ${"store"} with a different user and password than ${"store"} expects`,
-    inFile: message`the login of "${"role"}" doesn't match the ${"what"} that "${"server"}" expects`,
+    inFile: message`"${"role"}" logs in to "${"server"}" with the wrong ${"what"}`,
     cloud: message`Milvus will try to log in to ${"host"} with the default user "minioadmin"`,
     oneSided: message`"${"server"}" gets its ${"what"} from outside this file, but "${"role"}" always logs in with the
       default`,
@@ -132,7 +132,7 @@ export const credentialMismatch = defineRule({
         sources.length === shown.length
           ? `the same value${sources.length > 1 ? "s" : ""} as ${listed(sources)}`
           : `the ${listed(shown.map((one) => one.side))} of "${server.name}"`;
-      const instead = ours.at === undefined ? ". Without that, Milvus uses its default" : "";
+      const isUnset = ours.at === undefined && certain.length > 0;
       context.report(certain.length > 0 ? "inFile" : "oneSided", {
         at: theirs.at ?? ours.at ?? server.at,
         component: server.component,
@@ -142,10 +142,13 @@ export const credentialMismatch = defineRule({
           what: listed(shown.map((one) => one.side)),
         },
         severity: isError ? "error" : "warning",
+        why: isUnset
+          ? `Milvus will try its default, "minioadmin", log "Access Denied" and exit.`
+          : undefined,
         help: [ours, theirs].some((one) => currentText(one).endsWith("\n"))
           ? "The value in the Secret ends with a line break. Encode it again " +
             "with `echo -n`, which leaves the line break out."
-          : `In \`${context.spell("variables", role)}\` of "${role.name}", set ${variables} to ${wanted}${instead}.`,
+          : `In \`${context.spell("variables", role)}\` of "${role.name}", set ${variables} to ${wanted}.`,
       });
     },
   },

@@ -7,8 +7,8 @@ import { isStore } from "../versions/image-changes.ts";
 const moving = ["latest", "stable", "edge", "nightly", "dev", "main", "master", "release"];
 
 const pinRunning =
-  "Pin the image to the tag of the release that is running now. Milvus and the data stores log it when they " +
-  "start. If nothing is running yet, use the tag that milvusc generates for your Milvus version.";
+  "Use the tag of one release. If the container is already running, use the version that it logs at startup, " +
+  "so that you don't upgrade it by accident.";
 
 export const unpinnedImage = defineRule({
   code: "unpinned-image",

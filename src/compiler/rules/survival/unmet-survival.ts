@@ -264,7 +264,9 @@ function reportFailures(
     ...place,
     ...advice,
     params,
-    why: `In the worst case, ${cause}.`,
+    why: failures.every(({ part }) => part.count === 1)
+      ? "Each of them has only one replica."
+      : `In the worst case, ${cause}.`,
   });
 }
 

@@ -10,7 +10,9 @@ export const imageVersionMismatch = defineRule({
   severity: "error",
   summary: "an image has a different Milvus version from the one that `milvus` sets",
   why: "Milvus processes of different versions may reject each other, or misread each other's messages.",
-  help: "Remove `image`, and milvusc will choose the matching one.",
+  help:
+    "Remove `image`, and milvusc will choose the matching one. To run a different version, change the " +
+    "`milvus` statement.",
   source: "milvus-io/milvus#48470",
   messages: {
     other: message`${"role"} would run Milvus ${"found"}, but the cluster's version is ${"version"}`,

@@ -59,17 +59,16 @@ const misspelled: readonly (readonly [RegExp, string, string])[] = [
 function helpFor(view: View, withdrawn: WithdrawnImage): string {
   const { image, workload, valuesPath, possibleTags } = withdrawn;
   const members = membersOf(view, workload);
-  const hint = view.isChartAssumed
-    ? "; if you use another chart version, specify it with `--chart`"
-    : "";
+  const hint = view.isChartAssumed ? " (to check another chart, add `--chart VERSION`)" : "";
   const assumption = view.chart
-    ? `This assumes the default image of Helm chart ${view.nearestChart ?? view.chart.text}${hint}.`
-    : `This assumes the default image of Milvus Operator versions before ${firstSiloOperator}.`;
+    ? `This image is the default of Helm chart ${view.nearestChart ?? view.chart.text}${hint}.`
+    : `This image is the default of the Milvus Operator before version ${firstSiloOperator}.`;
 
   return [
-    adviseSuccessor(image, members, findSuccessor(view, withdrawn, members)),
-    valuesPath && `Set both \`repository\` and \`tag\` in \`${valuesPath.join(".")}\`.`,
     possibleTags && assumption,
+    adviseSuccessor(image, members, findSuccessor(view, withdrawn, members)),
+    valuesPath &&
+      `To change the image, set \`repository\` and \`tag\` in \`${valuesPath.join(".")}\`.`,
   ]
     .filter(Boolean)
     .join(" ");

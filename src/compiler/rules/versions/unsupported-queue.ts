@@ -1,4 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { listedWithOr } from "../../../base/text/lists.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { productOf, queuesOf } from "../../catalog/products.ts";
 import { hasFeature, lineOf } from "../../catalog/version.ts";
@@ -52,6 +53,7 @@ export const unsupportedQueue = defineRule({
         mode,
         supported: listed(supported),
       },
+      help: `Replace ${queue.product} with ${listedWithOr(advisable)}.`,
       fixes: advisable.flatMap((name) => rename(name)),
     });
   },
@@ -76,7 +78,7 @@ function checkName({ view, report }: Context): void {
   const queue = resolvedOf(type) || "default";
   if (type?.at === undefined || queue === "default" || productOf(queue)?.kind === "queue") return;
   const queues = queuesOf(catalogVersion(view.milvus), view.mode ?? "standalone");
-  report("noSuchQueue", { at: type.at, params: { queue }, help: `Use one of ${listed(queues)}.` });
+  report("noSuchQueue", { at: type.at, params: { queue }, help: `Use ${listedWithOr(queues)}.` });
 }
 
 /** No program can say this, because milvusc sets the storage type itself. */

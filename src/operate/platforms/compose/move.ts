@@ -75,7 +75,7 @@ function writeAndRun({ files, options, out }: Rebuild): Commands {
 function summaryOf({ before, after }: Comparison, { files, members }: Moves): readonly string[] {
   const names = (all: Members) => all.map(({ workload }) => workload.name).join(", ");
   const copies = [
-    ...members.map(({ product, from, to }) => `${product}: from ${names(from)} to ${names(to)}`),
+    ...members.map(({ from, to }) => `from ${names(from)} to ${names(to)}`),
     ...files
       .filter(({ from, to }) => from.place !== to.place)
       .map(({ from, to }) => `${from.workload.name}: from ${from.place} to ${to.place}`),

@@ -42,9 +42,7 @@ function oldNames(before: View, after: View): readonly Leftover[] {
   if (renamed.length === 0) return [];
 
   const what = `the old container of ${listed(renamed.map(({ name }) => name))}`;
-  const help =
-    "Do that before `docker compose up`, or two servers will write to the same disk. `milvusc " +
-    "apply` does it automatically.";
+  const help = "Do that before `docker compose up`, or two servers will write to the same disk.";
   return [{ what, command: removeCommand(after, renamed), help }];
 }
 

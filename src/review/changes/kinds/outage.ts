@@ -185,11 +185,15 @@ export function findRemovedComponents(
   const stores = old.stores.flatMap((one) => (one.placement === "deployed" ? one.workloads : []));
   const isStore = (workloads: ComponentChange["before"]) =>
     workloads.some(({ name }) => stores.includes(name));
+  const replaced = comparison.changedStores.flatMap((one) => one.before.workloads);
+  const isReplaced = (workloads: ComponentChange["before"]) =>
+    platform.removalAdvice !== undefined && workloads.some(({ name }) => replaced.includes(name));
   return gone.map(({ name, before }) => ({
     ...about(namesOf(before), "will be removed from the deployment"),
     ...(isStore(before) && { why: "Milvus will no longer be able to read the data in it." }),
     ...explainLostGroup(name, old, after),
     help: [
+      ...(isReplaced(before) ? ["Keep it until its data has been copied."] : []),
       platform.removalAdvice?.(after, before) ?? "If you go ahead, the update removes it for you.",
       ...recipe,
     ].join(" "),

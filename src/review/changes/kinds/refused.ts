@@ -44,7 +44,7 @@ const immutableField = defineChange({
   code: "immutable-field",
   rank: "refused",
   summary: "Kubernetes does not allow changes of this field",
-  why: "Kubernetes will reject that update but apply the rest of the files, so the change will only be partly applied.",
+  why: "Kubernetes will reject that update but accept the others, so the change will only be partly applied.",
   help: "Revert the change.",
   source:
     "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: milvusc explain verification",
@@ -102,7 +102,10 @@ function changedImmutableFields(
       claimedBytes([now]) > claimedBytes([old]) &&
       platform.whyNotRecreated?.(after, old) === undefined;
     const keys = [...new Set(fields.map(([first]) => `\`${first}\``))];
-    const what = changesOnlySize ? "the size of its PVCs this way" : listed(keys);
+    const ofClaims = changesOnlySize
+      ? "the size of its PVCs this way"
+      : "the storage class of existing PVCs";
+    const what = changesOnlyClaims ? ofClaims : listed(keys);
     return [
       {
         subjects: partsNamed(name),
@@ -180,13 +183,13 @@ function helpForImmutableField(
   const recreate = platform.recreate?.(view, [old]) ?? [];
   const first =
     growth > 0
-      ? "Resize the PVCs, if their storage class allows it. Then"
+      ? "Raise the size of each PVC with `kubectl edit pvc`, if its storage class allows that. Then"
       : "Revert the change. Or";
   const step =
     recreate.length > 0
       ? `run \`${recreate.join(" && ")}\``
       : "delete its StatefulSet with `--cascade=orphan`";
-  return `${first} ${step}, which keeps the pods, and apply the new files.${recipe}`;
+  return `${first} ${step}, which keeps the pods, and deploy the change.${recipe}`;
 }
 
 const firstStartSetting = defineChange({

@@ -300,7 +300,7 @@ const otherMilvusLine = defineChange({
   code: "other-milvus-line",
   rank: "outage",
   summary: "Milvus is upgraded to another minor version",
-  why: "An upgrade to another minor version may need intermediate steps, and usually can't be undone without a backup.",
+  why: "The newer Milvus may rewrite the data, so you usually can't go back without a copy of it.",
   help: "Make a backup first.",
   source: upgradeSource,
   example: {

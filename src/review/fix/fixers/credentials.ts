@@ -44,7 +44,7 @@ export const fixCredentialMismatch: Fixer = ({ view, roles, servers, finding }) 
   });
   return {
     title: `give ${namesOf(roles)} the credentials for "${server.name}"`,
-    warning: `Milvus will use the root credentials for "${server.name}", which give access to all of its buckets.`,
+    warning: `This gives Milvus access to every bucket in "${server.name}".`,
     fields,
   };
 };

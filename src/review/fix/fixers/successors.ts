@@ -74,7 +74,9 @@ export function describeRisk(
   const isMinio = originOf(image) === "minio";
   return [
     describeDataRisk(image, successor, possibleTags),
-    membersOf(view, workload) > 1 && isMinio && "Restart all replicas at the same time.",
+    membersOf(view, workload) > 1 &&
+      isMinio &&
+      "When you switch, restart all MinIO replicas together.",
     possibleTags &&
       view.isChartAssumed &&
       `milvusc had to assume a chart version, so ${nameTheChart}.`,

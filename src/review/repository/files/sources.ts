@@ -2,6 +2,7 @@
 
 import { createReport, diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { listEntries } from "../../../base/host/entries.ts";
 import { type Files, type Reading, UsageError } from "../../../base/host/host.ts";
 import { isInside, isWrittenInside, repositoryOf, staysInside } from "../../../base/host/paths.ts";
@@ -155,9 +156,23 @@ export class Sources {
     return this.#host.realPath(paths.resolve(cwd, name)) ?? paths.resolve(cwd, name);
   }
 
+  /** Returns the help for a missing file that has a neighbour with a similar name, or with another extension. */
+  #suggestFile(name: string, path: string): string | undefined {
+    const { paths } = this.#host;
+    const [folder, base] = [paths.dirname(path), paths.basename(path)];
+    if (this.#host.kindOf(path) !== "nothing") return undefined;
+
+    const names = listEntries(this.#host, folder).map(([one]) => one);
+    const stemOf = (file: string): string => file.replace(/\.\w+$/, "");
+    const files = names.filter((one) => /\.(?:mvs|ya?ml)$/.test(one));
+    const near = files.find((one) => stemOf(one) === stemOf(base)) ?? suggest(base, files)?.name;
+    return near && `Did you mean ${name.slice(0, -base.length)}${near}?`;
+  }
+
   #read(name: string, path: string, folder: string | undefined): SourceFile | undefined {
     const reading = this.#readingOf(name, path);
-    if (reading.kind === "failed") throw new UsageError(`cannot read ${name}: ${reading.reason}`);
+    if (reading.kind === "failed")
+      throw new UsageError(`cannot read ${name}: ${reading.reason}`, this.#suggestFile(name, path));
     const root = this.#rootOf(path, folder);
     if (reading.kind === "text") return this.#keep(name, path, root, reading.text);
     if (reading.kind === "large") {

@@ -3,7 +3,6 @@
 import { componentNames, exposableEndpoints } from "../../../catalog/products.ts";
 import type { Answer } from "../advice.ts";
 import { readLogin, writeCredentials } from "../logins.ts";
-import { certificateNote } from "../placeholders.ts";
 import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
 
 export const accessTopics: readonly Topic[] = [
@@ -213,5 +212,5 @@ function answerTls({ word, values, component }: Clause): Answer | undefined {
   const path = isMutual
     ? ["tls mutual", `${certificate}; ca secret NAME`]
     : ["tls server", certificate];
-  return { paths: [path], notes: certificate.endsWith("NAME") ? [certificateNote] : [] };
+  return { paths: [path], notes: [] };
 }

@@ -1,7 +1,6 @@
 /** The values for clients, networks, certificates and logins. */
 
 import { publicByDefault } from "../access.ts";
-import { certificateNote } from "../placeholders.ts";
 import type { ValueRow } from "./row.ts";
 
 const admits = "allow allowFrom permit access clients restrict firewall only";
@@ -185,7 +184,6 @@ export const accessRows: readonly ValueRow[] = [
     in: "tls",
     when: /^(?!secret )/,
     write: "HERE > certificate secret NAME",
-    note: certificateNote,
   },
   {
     words: "cert",
@@ -218,8 +216,14 @@ export const accessRows: readonly ValueRow[] = [
     when: /^(?!.*\$|(?:password )?(?:env|secret|generated) )/,
     write: "HERE > root env MILVUS_ROOT_PASSWORD",
     note:
-      "The password can't be written in this file, so set that variable in `.env`, next to compose.yaml. On " +
-      "Kubernetes, use `root secret NAME` instead, with the name of a Secret that holds the password.",
+      "Then put the password into that variable in `.env`, next to compose.yaml. On Kubernetes, use `root secret " +
+      "NAME` instead, with the name of a Secret that holds the password.",
+  },
+  {
+    words: "alert",
+    in: "monitor",
+    when: /^(?!\w+:\/\/)\S+@/,
+    note: "milvusc can't send alerts by email. Use the URL of a Slack, Discord, Teams or Alertmanager webhook.",
   },
   {
     words: "credentials",
