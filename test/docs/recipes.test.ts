@@ -87,7 +87,7 @@ const expectations = {
     has: { "move.sh": ["etcd-2"], "compose.yaml": ["etcd(1)/by-dev"] },
   },
   "Move from MinIO to SeaweedFS": {
-    has: { "move.sh": ["minio: from minio to seaweedfs"], "compose.yaml": ["minio(1)"] },
+    has: { "move.sh": ["from minio to seaweedfs"], "compose.yaml": ["minio(1)"] },
   },
   "Move from MinIO to S3": {
     has: {

@@ -288,7 +288,7 @@ function documentsOf({ program, mode = "standalone" }, target) {
   const [cluster] = compileText(
     `cluster a ${mode} < ${program}; storage etcd, minio; monitor >`,
   ).resolved;
-  return emitFixture(cluster, target).flatMap(({ text }) =>
+  return emitFixture(cluster, target, target.formToRead?.(cluster)).flatMap(({ text }) =>
     parseAllDocuments(text, { merge: true }).map((document) => document.toJS()),
   );
 }

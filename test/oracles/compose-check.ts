@@ -64,7 +64,10 @@ export class ComposeChecker {
     const files = composeFiles(one).map(({ path, text }) => ({ path, text: change(text) }));
     const project = writeComposeProject(join(this.#work, String(this.#folders)), files);
     const services = withExtended(project.content.services, files);
-    return { ...project, content: { ...project.content, services } };
+    const { include: [included] = [], ...main } = project.content;
+    const part = files.find(({ path }) => path === included);
+    const configs = part ? { ...main.configs, ...parse(part.text).configs } : main.configs;
+    return { ...project, content: { ...main, services, configs } };
   }
 
   #ask({ file }: ComposeProject, ...flags: string[]): Promise<Ended> {

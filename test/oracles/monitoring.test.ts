@@ -31,7 +31,7 @@ function documentsFor(target: Target): readonly Record<string, any>[] {
   );
   return programs.flatMap((text) =>
     compileText(text).resolved.flatMap((one) =>
-      emitFixture(one, target).flatMap((file) =>
+      emitFixture(one, target, target.formToRead?.(one)).flatMap((file) =>
         parseAllDocuments(file.text, { merge: true }).map((document) => document.toJS()),
       ),
     ),

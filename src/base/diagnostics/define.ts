@@ -41,6 +41,10 @@ export function fillMessage(template: Message, params: Values = {}): string {
 function truncateParam(value: string | number = ""): string {
   const text = String(value);
   if (text.length <= 300) return text;
+  // A list of clauses loses whole ones.
+  const clause = text.lastIndexOf("; ", 298);
+  if (clause > 100) return `${text.slice(0, clause)}; …`;
+
   const space = text.lastIndexOf(" ", 300);
   return `${text.slice(0, space > 200 ? space + 1 : 300)}…`;
 }

@@ -15,7 +15,8 @@ export async function writeOutput(
       names.length > 1
         ? `cannot write ${names.length} clusters to standard output: ${names.join(", ")}`
         : `cannot write ${targetCount} targets to standard output`,
-      `Select one with ${names.length > 1 ? "--cluster" : "--target"} NAME, or write them all to a folder with --out DIR.`,
+      `Select one with ${names.length > 1 ? "--cluster" : "--target"} NAME, ` +
+        "or write them all to a folder with --out DIR.",
     );
   host.writeOutput(main.text, "file");
 

@@ -127,7 +127,9 @@ function reportTwice(
   const see = [{ span: first, message: "first defined here" }];
   const importSpan = earlier.via?.span ?? via?.span;
   if (importSpan !== undefined) see.push({ span: importSpan, message: "imported here" });
-  report("duplicate-cluster", importSpan ? "imported" : "twice", { at: name.span, see, params });
+  const help = "Rename one of them, or remove it.";
+  const variant = importSpan ? "imported" : "twice";
+  report("duplicate-cluster", variant, { at: name.span, see, params, help });
 }
 
 function checkName(name: ast.Text, report: BindReport): void {

@@ -22,6 +22,9 @@ export function reachOn(target: Target, cluster: Resolved): ReachTable {
   return tables([target, cluster], () => target.reach(cluster));
 }
 
+const forKubernetes =
+  "If you deploy to Kubernetes instead, add `target k8s { }`, so that milvusc stops checking for Compose.";
+
 /** Returns a limit of Compose for a program without a `target` block, which may be meant for Kubernetes alone. */
 export function asAssumedLimit(limit: Diagnostic): Diagnostic {
   const { severity, message, help = "", advises, namesTarget } = limit;
@@ -36,6 +39,6 @@ export function asAssumedLimit(limit: Diagnostic): Diagnostic {
     help:
       severity === "note" || advises?.includes("target k8s { }")
         ? limit.help
-        : `${help} If you deploy to Kubernetes instead, add \`target k8s { }\`, so that milvusc stops checking for Compose.`.trimStart(),
+        : `${help} ${forKubernetes}`.trimStart(),
   };
 }

@@ -42,14 +42,17 @@ export function reportLimits(
 }
 
 export function reportStray({ source, report }: Reporter, token: IToken): void {
+  const sharing = /^cluster\s/m.test(source.text)
+    ? " To share them between clusters, put them in `cluster base < … >`, and start the others with " +
+      "`cluster NAME standalone extends base <`."
+    : "";
   report("unexpected-declaration", "stray", {
     at: tokenSpan(source, token),
     params: { found: describe(token) },
     help: /\.ya?ml$/.test(source.name)
       ? "This is a YAML file, not a cluster file. You can pass it to `milvusc check` or `milvusc diff`, or " +
         "convert it with `milvusc import`."
-      : "Put statements inside a cluster: `cluster NAME standalone < … >`. To share them between clusters, put " +
-        "them in `cluster base < … >`, and start the others with `cluster NAME standalone extends base <`.",
+      : `Put statements inside a cluster: \`cluster NAME standalone < … >\`.${sharing}`,
   });
 }
 

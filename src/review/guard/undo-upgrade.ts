@@ -7,6 +7,7 @@
 import { index, openHistory } from "../../base/host/git-history.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
 import { pathWord } from "../../base/text/shell.ts";
+import type { SourceFile } from "../../base/text/source.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import { mainFiles, readStamp } from "../../compiler/emit/stamp.ts";
 import type { Difference } from "../changes/difference.ts";
@@ -69,6 +70,23 @@ function areStaged(host: Host, folder: string, states: readonly FileState[]): bo
   }
 }
 
+function mainFileOf(host: Host, before: Difference["before"]): SourceFile | undefined {
+  return (before ? sourcesOf(before) : []).find(({ name }) =>
+    mainFiles.includes(host.paths.basename(name)),
+  );
+}
+
+/** Returns the paths of the files that the previous build generated, as words for `rm`. */
+export function listEarlierFiles(host: Host, { before }: Difference): readonly string[] {
+  const main = mainFileOf(host, before);
+  if (!before?.stamp || main === undefined) return [];
+
+  const folder = host.paths.dirname(main.name);
+  return fileNamesOf(host, { folder, stamp: before.stamp })
+    .filter((name) => name !== ".gitattributes")
+    .map((name) => pathWord(host.paths.join(folder, name)));
+}
+
 /** The advice after a refused downgrade: how to get the older files back if the newer ones were never applied. */
 export function undoDowngrade(
   host: Host,
@@ -76,9 +94,7 @@ export function undoDowngrade(
 ): readonly string[] {
   const wanted = after?.resolved?.deployment.milvusVersion;
   const isDowngrade = changes.some((one) => one.code === "older-milvus" && isUnaccepted(one));
-  const main = (before ? sourcesOf(before) : []).find(({ name }) =>
-    mainFiles.includes(host.paths.basename(name)),
-  );
+  const main = mainFileOf(host, before);
   if (!isDowngrade || !before?.stamp || wanted === undefined || main === undefined) return [];
   const condition = `If you never applied the generated files for Milvus ${before.stamp.milvusVersion}`;
   const inGit = lastRevisionUpTo(host, main.name, wanted);

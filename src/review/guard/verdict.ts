@@ -6,6 +6,7 @@
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
+import type { Host } from "../../base/host/host.ts";
 import type { MergedProject } from "../../compiler/model/reach.ts";
 import { applicationAbove } from "../../compiler/project/search.ts";
 import type { Difference } from "../changes/difference.ts";
@@ -21,7 +22,7 @@ import { checkMergedProject, mergedProjectOf } from "./merged-project.ts";
 import { checkProjectName } from "./project-name.ts";
 import type { BuildRequest } from "./request.ts";
 import { checkTakenNames } from "./taken-names.ts";
-import { undoDowngrade, undoUpgrade } from "./undo-upgrade.ts";
+import { listEarlierFiles, undoDowngrade, undoUpgrade } from "./undo-upgrade.ts";
 
 const notice = defineNotices({
   "unsafe-change": {
@@ -96,7 +97,7 @@ export async function verdictOn(
     verdict.outcome === "failed"
       ? [
           ...inFolder.flatMap((one) => undoDowngrade(host, one)),
-          ...lastResorts({ inFolder, recovered }),
+          ...lastResorts(host, { inFolder, recovered }),
         ]
       : [
           ...removals.flatMap(({ title, commands }) => ["", title, "", ...commands]),
@@ -119,10 +120,10 @@ function withoutEarlierOutput(difference: Difference): Difference {
  * The advice on how to build in spite of the risk to data: with `--new-cluster` or an `allow`. It is not given while
  * the build would replace the Compose file of the user's application.
  */
-function lastResorts({
-  inFolder,
-  recovered,
-}: Pick<FolderComparison, "inFolder" | "recovered">): readonly string[] {
+function lastResorts(
+  host: Host,
+  { inFolder, recovered }: Pick<FolderComparison, "inFolder" | "recovered">,
+): readonly string[] {
   const statements = [...new Set([...inFolder, ...recovered].flatMap(allowancesFor))];
   if (statements.length === 0 || inFolder.some(({ hidesApplicationFile }) => hidesApplicationFile))
     return [];
@@ -134,7 +135,11 @@ function lastResorts({
   if (isDowngrade && refused.every(({ before }) => before?.stamp))
     return ["To build the older version in spite of the risk, add this to the cluster:", ...allows];
 
-  const deletion = refused.length > 0 ? "delete its generated files and " : "";
+  const files = refused.flatMap((difference) => listEarlierFiles(host, difference));
+  // The manifests have a folder of their own, and are too many to list.
+  const isShort = files.length > 0 && files.length <= 8;
+  const removal = isShort ? `run \`rm ${files.join(" ")}\`` : "delete its generated files";
+  const deletion = refused.length > 0 ? `${removal} and ` : "";
   return [
     refused.every(({ before }) => before?.stamp)
       ? `If you never started a cluster from the previous build, ${deletion}build again with --new-cluster.`

@@ -122,6 +122,10 @@ error[some-rule]: \\u{e9}
     expect(text).toContain("demo.mvs:4:1\n4 │ four\n");
   });
 
+  test("a finding about a whole file underlines nothing", () => {
+    expect(rendered("«»cluster a")).toMatch(/ demo\.mvs\n$/);
+  });
+
   test("an empty place has one column, also at the end of the file", () => {
     expect(rendered("cluster a «»")).toContain("1 │ cluster a\n  │           ━\n");
     expect(rendered("«»")).toContain("demo.mvs:1:1\n1 │\n  │ ━\n");

@@ -267,6 +267,7 @@ const samples = {
   AMOUNT: "1Gi",
   PATH: "/a",
   VERSION: "2.6.27",
+  MINOR_VERSION: "1.30",
   PORT: "30530",
   RANGE: "10.0.0.0/8",
   SCHEDULE: "0 2 * * *",

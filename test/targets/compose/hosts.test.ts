@@ -106,7 +106,10 @@ test("with TLS, Attu keeps the name that the certificate has", () => {
 });
 
 test("Prometheus labels a component with its name, and not with its alias", () => {
-  const { configs } = fileOf("monitor", 'join "apps" { members prometheus }');
+  const { configs } = fileOf(
+    "monitor",
+    'join "apps" { members prometheus }; data-check-script inline',
+  );
   const [job] = parse(configs["prometheus.yml"].content).scrape_configs;
   const { regex } = job.relabel_configs.find((one) => one.target_label.endsWith("component"));
   const labels = job.dns_sd_configs.map(({ names }) => new RegExp(`^${regex}$`).exec(names[0])[1]);

@@ -39,7 +39,8 @@ export function excerpt(
   const pad = " ".repeat(gutter);
   // Such a finding is about the whole file, and an underlined first word would look like its cause.
   const isWholeFile = marks.every(({ span, message }) => span.end === 0 && message === "");
-  if (isWholeFile) return [`${pad} ${paint(style, "quiet", signs.corner)} ${name}`];
+  if (isWholeFile && first.source.text !== "")
+    return [`${pad} ${paint(style, "quiet", signs.corner)} ${name}`];
 
   const lines = [
     `${pad} ${paint(style, "quiet", signs.corner)} ${name}:${start.line}:${start.column}`,

@@ -10,7 +10,7 @@ const leastRoom = 30;
 /** Stands for a space at which a line must not break. No printed text has it, because it's a control character. */
 const glue = "\u0000";
 
-const commandSpan = /^`(?:\w+=\S* )*(?:milvusc|docker|podman|kubectl|helm|git|sh|mc|curl) /;
+const commandSpan = /^`(?:\w+=\S* )*(?:milvusc|docker|podman|kubectl|helm|git|sh|mc|curl|rm) /;
 
 /** A list marker, or a column of status words. The following lines begin where the text does. */
 const marker = /^ *(?:[-+~*#] |\d+\. |[a-z]+ {2,})?/;

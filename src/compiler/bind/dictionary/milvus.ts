@@ -136,7 +136,7 @@ export const milvusTerms: readonly Term[] = [
   {
     words: "| kubernetes kubeVersion kubernetesVersion",
     in: "target",
-    write: "target k8s > version $VERSION",
+    write: "target k8s > version $MINOR_VERSION",
   },
   { words: "| releaseName", write: "target helm > release $NAME" },
   { words: "| chartVersion targetRevision", write: "target helm > chart $VERSION" },

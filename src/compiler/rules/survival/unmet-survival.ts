@@ -260,13 +260,16 @@ function reportFailures(
     return;
   }
   const params = { parts: listed(failures.map(({ part }) => part.group)), loss: lossText(loss) };
+  const together = failures.some(({ part, lost }) => part.count > 1 && lost === part.count)
+    ? `All replicas of a component can end up sharing one ${loss.unit}. `
+    : "";
   context.report("several", {
     ...place,
     ...advice,
     params,
     why: failures.every(({ part }) => part.count === 1)
       ? "Each of them has only one replica."
-      : `In the worst case, ${cause}.`,
+      : `${together}In the worst case, ${cause}.`,
   });
 }
 

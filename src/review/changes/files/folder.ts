@@ -212,7 +212,7 @@ async function replacedBy(
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => withName(here, name)) : [];
   const found = files.every(isPart) ? hidden.slice(0, 1) : files;
   if (found.length === 0) return [];
-  // A deleted or emptied part had only scripts or alert rules, which place no data. So the new ones can stand in for it.
+  // A deleted or emptied part had only scripts or alert rules, which place no data. So the new ones stand in for it.
   const lacking = (name: string, reference: string): FolderFile | undefined =>
     withName(here, name).every(({ text }) => text.trim() === "")
       ? found.find((file) => stampOf(file) && file.text.includes(reference))

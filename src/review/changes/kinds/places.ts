@@ -61,7 +61,8 @@ function describeOtherPlace({ before, after }: Comparison, platform: Platform): 
     message: listed(
       changed.map(
         ({ name, old, now }) =>
-          `the ${name === "namespace" ? name : `${name} name`} will change from "${shownValue(old, now)}" to "${shownValue(now, old)}"`,
+          `the ${name === "namespace" ? name : `${name} name`} will change ` +
+          `from "${shownValue(old, now)}" to "${shownValue(now, old)}"`,
       ),
     ),
     at: changed[0]?.now.at,

@@ -55,8 +55,11 @@ function problemOf(
   const root = sources.rootOf(at.source);
   if (!staysInside(host, folder, [root])) {
     const real = followLinks(host, folder).real ?? root;
-    const wider = pathWord(fromHere(host, commonFolder(host, root, real)));
-    return `${folder} is outside the root folder, ${root}\nChoose a folder inside it, or add --root ${wider}`;
+    const common = commonFolder(host, root, real);
+    const [shown, wider] = host.paths.isAbsolute(written)
+      ? [written, common]
+      : [folder, fromHere(host, common)];
+    return `${shown} is outside the root folder, ${root}\nChoose a folder inside it, or add --root ${pathWord(wider)}`;
   }
   const kind = host.kindFollowingLinks(folder);
   const nameFolder = "Set `out` to a folder. milvusc chooses the file names itself.";

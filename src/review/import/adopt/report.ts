@@ -2,6 +2,7 @@
 
 import { placeAt } from "../../../base/text/lines.ts";
 import { counted } from "../../../base/text/lists.ts";
+import { pathWord } from "../../../base/text/shell.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { printYaml } from "../../../compiler/emit/yaml.ts";
 import {
@@ -64,13 +65,19 @@ export function renderAdoption(adoption: Adoption): string {
       ...program.advice,
       ...describeWithdrawn(
         view,
-        "To do that, run `milvusc check --fix-yaml --unsafe-fixes`, and import again.",
+        `To do that, run \`milvusc check ${inputsOf(view)} --fix-yaml --unsafe-fixes\`, and import again.`,
       ),
       ...commentNote(adoption.leftComments),
       ...linesOf(otherObjects(view)),
       "Any problems in your files were imported too. To list them, run `milvusc check`.",
     ]),
   ].join("\n");
+}
+
+/** Without file names, `check` would only look at the new cluster file. */
+function inputsOf({ files }: View): string {
+  const names = files.map(({ source }) => (source.name === "-" ? "FILE" : pathWord(source.name)));
+  return [...names, ...(names.length > 1 ? ["--merge"] : [])].join(" ");
 }
 
 function blankFile(passwords: readonly Password[], { hasParent }: View): string[] {
