@@ -164,7 +164,10 @@ function checkedValue(
   }
   if (!value) {
     const known = choices === "targets" ? targetEntries.map((target) => target.name) : choices;
-    const help = typeof known === "object" ? `Use one of: ${known.join(", ")}.` : undefined;
+    const help =
+      typeof known === "object"
+        ? `Use one of: ${known.join(", ")}. See \`milvusc ${command.name} --help\`.`
+        : undefined;
     throw new UsageError(`missing value: --${name} ${placeholder}`, help);
   }
   if (isRepeated && !many) throw new UsageError(`--${name} may be used only once`);

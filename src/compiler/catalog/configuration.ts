@@ -247,6 +247,9 @@ const tls = {
 };
 const stores =
   "Remove the key. Use `storage` and `external` to choose the data stores and how Milvus connects to them.";
+const objectStore =
+  'Remove the key. To use your own object store, add `external s3 "HOST:PORT" { bucket BUCKET }`. See ' +
+  "`milvusc explain object-stores`.";
 
 const always: readonly ManagedKey[] = [
   ...["proxy.internalPort", ...portKeys].map((key) => ({
@@ -283,7 +286,7 @@ export function managedKeysOf(
       product.managedKeys.map((key) => ({
         key,
         statement: external === undefined ? `storage ${product.name}` : `external ${external.kind}`,
-        help: stores,
+        help: product.kind === "objects" ? objectStore : stores,
       })),
   );
   const conditional: ManagedKey[] = [];

@@ -105,7 +105,7 @@ export const milvusTerms: readonly Term[] = [
   {
     words: "| user username password auth accessKey secretKey",
     in: "external storage to",
-    note: `Replace the user and password with \`credentials secret NAME\`. ${storeLoginNote}`,
+    note: `Replace the credentials with \`credentials secret NAME\`. ${storeLoginNote}`,
   },
   {
     words: "ExternalSecret existingSecret | SealedSecret secretStoreRef",

@@ -8,7 +8,7 @@ interface SecretUse {
 }
 
 const storeLogin: SecretUse = {
-  holds: "the user and password",
+  holds: "these credentials",
   compose: "put them in `.env` (`milvusc build` will print the variables to set)",
   kubernetes: "create a Secret with that name and the keys `accesskey` and `secretkey`",
 };

@@ -77,7 +77,10 @@ export const blockedConnection = defineRule({
           report("apart", {
             at: blocked.at,
             params: { role: blocked.name, server: server.name },
-            help: `Add \`${server.networks[0]?.key}\` to the \`networks\` of "${blocked.name}".`,
+            // A service without `networks` is on `default`, but only as long as it lists none.
+            help: get(blocked.node, "networks")
+              ? `Add \`${server.networks[0]?.key}\` to the \`networks\` of "${blocked.name}".`
+              : `Add \`networks: [default, ${server.networks[0]?.key}]\` to "${blocked.name}".`,
           });
         const { host = "", at = role.at } = writtenAddress(context.view, store) ?? {};
         const outsider = [role, server].find(({ networks }) =>

@@ -160,8 +160,16 @@ function reportClash(
     see: [{ at: publicationPath(first.publication), in: first.one, message }],
     fixes: onAnotherPort(second),
   };
+  const [one, other] = [first, second].map((side) =>
+    side.one.origins.placeOf(publicationPath(side.publication)),
+  );
+  const isInherited =
+    isWritten(second) && one?.source === other?.source && one?.start === other?.start;
+  const edit = isInherited
+    ? `Because of \`extends\`, both clusters have this statement. Give "${name}" its own \`expose\` with another port.`
+    : "Publish one of them on another port.";
   const help =
-    "Publish one of them on another port. If the clusters run on different machines, tell milvusc so " +
+    `${edit} If the clusters run on different machines, tell milvusc so ` +
     'instead: give each cluster a `host "NAME"` line with its own NAME.';
   if (first.one === second.one) report("twice", place);
   // No fix: one note stands for all clusters on this port, and they may run on different machines.

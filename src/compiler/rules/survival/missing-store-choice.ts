@@ -59,10 +59,11 @@ export const missingStoreChoice = defineRule({
         at,
         params: { store, settings: missing.map((setting) => `\`${setting}\``).join(" and ") },
         why:
-          "Other object stores sync and heal by default. Turning that on restarts the " +
-          "replicas, and Woodpecker loses rows if they restart one at a time.",
+          "`sync` protects against power cuts, and `heal` lets a replica catch up after downtime. Turning them on " +
+          "restarts the replicas, and Woodpecker loses rows if they restart one at a time.",
         help:
-          `For a new cluster, give ${store} \`${blockWith("on")}\`. If the cluster is already running, ` +
+          `For a new cluster, replace Woodpecker with Kafka or Pulsar, or give ${store} ` +
+          `\`${blockWith("on")}\`. If the cluster is already running, ` +
           `use \`${blockWith("off")}\`, which restarts nothing. See \`milvusc explain drain\`.`,
       });
     }

@@ -57,7 +57,9 @@ export const invalidErasureSet = defineRule({
     const isFew = count < 4;
     if (!isUneven && !isFew) return;
     const better = isFew ? [safeMembers.objects] : [count - 1, count + 1];
-    const orOne = isFew ? ", or only 1 if you don't need it to survive a failure" : "";
+    const orOne = isFew
+      ? ", which keep working if any two of them fail. If you don't need that, use only 1"
+      : "";
     const small = count === 2 ? "two" : "three";
     report(!isUneven ? small : isFew ? "few" : "uneven", {
       at: ["dependencies", "objects"],
