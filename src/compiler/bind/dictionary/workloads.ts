@@ -132,9 +132,8 @@ export const workloadTerms: readonly Term[] = [
     write: 'target TARGET > identity aws "ROLE_ARN"',
     convert: cloudIdentity,
     note:
-      "`identity` also accepts `gcp` and `azure`, and applies to data stores without `credentials`. milvusc " +
-      "chooses the ServiceAccount names, and you can annotate them with `annotate serviceaccount roles KEY " +
-      "VALUE`.",
+      "That gives Milvus a cloud role, and also accepts `gcp` and `azure`. You can't name the ServiceAccount, but " +
+      "you can annotate it with `annotate serviceaccount roles KEY VALUE`.",
   },
   { words: "podLabels", write: "target TARGET > label pod COMPONENT $KEY $VALUE" },
   { words: "podAnnotations", write: "target TARGET > annotate pod COMPONENT $KEY $VALUE" },

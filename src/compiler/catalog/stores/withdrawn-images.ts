@@ -87,7 +87,8 @@ export function adviseSuccessor(
   const fork = successor === siloImage && originOf(image) === "minio" ? ", a fork of MinIO" : "";
   return isSameRelease(image, successor)
     ? `Switch to ${successor}, which is a public copy of the same release.`
-    : `Copy the image to your own registry, or make a backup and switch to ${successor}${fork}.`;
+    : "Push the image to your own registry from a host that still has it, " +
+        `or make a backup and switch to ${successor}${fork}.`;
 }
 
 export function hasOldFormat(minioRelease: string): boolean {
@@ -103,8 +104,10 @@ export function describeDataRisk(
   possibleTags?: readonly string[],
 ): string {
   const old = hasRelease(image) ? releaseOf(image) : "your current release";
-  const writer = successor === siloImage ? "Silo, a fork of MinIO," : "the newer release";
-  const backup = `${backupFirst}: ${old} may not be able to read what ${writer} writes.`;
+  const backup =
+    successor === siloImage
+      ? `${backupFirst}: you may not be able to switch back from Silo to MinIO.`
+      : `${backupFirst}: ${old} may not be able to read what the newer release writes.`;
 
   const mayHaveOldFormat =
     originOf(image) === "minio" && !hasRelease(image) && (possibleTags?.some(hasOldFormat) ?? true);
