@@ -28,8 +28,20 @@ export async function readCrashLines(
   }
 }
 
+/** Returns the line with the reason, if a log ends with a refusal by the data check. The remedies follow it. */
+export function findDataCheckRefusal(lines: readonly string[]): string | undefined {
+  const last = lines.findLast(
+    (line) =>
+      !line.startsWith("data check: ") || /^data check: (?:Milvus is|passed|not)/.test(line),
+  );
+  return last?.startsWith("data check: Milvus is") ? last : undefined;
+}
+
 /** Returns the last lines of a log, or those up to its last panic. A restarted container has printed more since. */
 export function pickCrashLines(lines: readonly string[]): readonly string[] {
+  const refusal = findDataCheckRefusal(lines);
+  if (refusal !== undefined) return [refusal];
+
   const panic = lines.findLastIndex(explainsCrash);
   if (panic === -1) return lines.slice(-shownLines);
 

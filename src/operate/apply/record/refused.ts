@@ -4,6 +4,7 @@
  */
 import { compareVersions, lineName } from "../../../compiler/catalog/version.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
+import { findDataCheckRefusal } from "../../cluster/crash-log.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import type { Inspected } from "../../cluster/docker/objects.ts";
 import type { Project } from "../../cluster/docker/project.ts";
@@ -33,11 +34,7 @@ export async function readRefusalInLogs(
       if (error instanceof Failure) return [];
       throw error;
     });
-    const last = log.findLast(
-      (line) =>
-        !line.startsWith("data check: ") || /^data check: (?:Milvus is|passed|not)/.test(line),
-    );
-    const version = refusal.exec(last ?? "")?.[1];
+    const version = refusal.exec(findDataCheckRefusal(log) ?? "")?.[1];
     if (version !== undefined) return version;
   }
   return undefined;

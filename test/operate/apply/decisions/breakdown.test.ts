@@ -92,6 +92,15 @@ test("a panic is found at the end of a line that the C++ core has begun", async 
   expect(await readCrashLines(async () => log)).toEqual(["panic: no policy"]);
 });
 
+test("the data check's refusal is explained by its reason, unless Milvus has started since", async () => {
+  const reason = "data check: Milvus is not started: etcd is empty.";
+  const refusal = [reason, "data check: No data was changed.", "data check:   sh backup.sh list"];
+  expect(await readCrashLines(async () => [...refusal, ...refusal])).toEqual([reason]);
+
+  const later = [...refusal, "data check: passed: the stores are new", "no such flag"];
+  expect(await readCrashLines(async () => later)).toEqual(later);
+});
+
 test.each([
   [1, 0],
   [-100, "never"],
