@@ -160,6 +160,7 @@ export class Engine extends Docker {
     const { services } = this.load(text, options.variables);
     const names = words.filter((word) => word in services);
     if (words.includes("--format=json")) return JSON.stringify({ name: this.project, services });
+    if ((verb === "run" || verb === "exec") && names.length === 0) throw "no such service";
     if (verb === "run") return this.#runService(words, names[0], services[names[0]]);
     if (verb === "exec") {
       this.snapshot = this.read(services[names[0]].volumes[0].split(":")[0]);

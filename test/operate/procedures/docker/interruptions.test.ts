@@ -1,9 +1,9 @@
 /**
  * A kill, another fault or a second run at each call that changes something. No start may lack a row, and the same
- * command must then end with a running Milvus. A sample tries one call per test, and `RUNS=1` tries all.
+ * command must then end with a running Milvus. An ordinary run tries one call per test, and `RUNS=1` tries all.
  */
 import { afterAll, describe, expect, test } from "vitest";
-import { drawFrom, isSample, patience } from "../../../generator/runs.ts";
+import { drawFrom, isSample } from "../../../generator/runs.ts";
 import {
   beforeMove,
   beforeUpgrade,
@@ -18,6 +18,9 @@ import {
 } from "./server.ts";
 
 afterAll(removeServers);
+
+/** A migration has about 90 such calls, and each attempt takes seconds. */
+const patience = { timeout: 3_600_000 };
 
 const fresh = await beforeUpgrade();
 const members = await beforeMove(
@@ -93,7 +96,7 @@ describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows, 
       count = server.calls.filter((call) => changingCall.test(call)).length;
     }
     const numbers = Array.from({ length: count }, (_, index) => index);
-    for (const number of await drawFrom(numbers, isSample ? 0.5 / count : 1)) {
+    for (const number of await drawFrom(numbers, process.env.RUNS ? 1 : 0.5 / count)) {
       const server = start.copy();
       let seen = 0;
       await interrupt(
