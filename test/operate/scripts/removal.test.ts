@@ -115,7 +115,7 @@ test("YAML gets the plain steps for a larger disk, and a narrow terminal does no
     isTerminal: true,
     columns: 60,
   });
-  expect(linesWith(output, /^ {4}.*PVCs/)).toMatchSnapshot();
+  expect(linesWith(output, "kubectl edit pvc")).toMatchSnapshot();
   expect(output).toMatch(/^ +`kubectl --namespace a delete statefulset\/etcd --cascade=orphan`,$/m);
 });
 
