@@ -382,3 +382,12 @@ describe("--emit", () => {
     expect(await emit("ir", "cluster a { attu }\n")).toMatchObject({ exit: 1, output: "" });
   });
 });
+
+test.each([
+  ['backup "0 2 * * *" { to "./b" }; target compose { scheduler crontab }', true],
+  ['backup { to "./b" }', false],
+])("the next steps of `%s` point to the cron line: %s", async (statements, isScheduled) => {
+  const files = { "a.mvs": `cluster a standalone < milvus 2.6.27; ${statements} >` };
+  const { errors } = await milvusc(["build", "a.mvs", "-t", "compose", "--out", "o"], { files });
+  expect(errors.includes("o/install-milvus.txt")).toBe(isScheduled);
+});

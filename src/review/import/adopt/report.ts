@@ -65,7 +65,7 @@ export function renderAdoption(adoption: Adoption): string {
       ...program.advice,
       ...describeWithdrawn(
         view,
-        `To do that, run \`milvusc check ${inputsOf(view)} --fix-yaml --unsafe-fixes\`, and import again.`,
+        `Make the edit that \`milvusc check ${inputsOf(view)}\` shows, and import again.`,
       ),
       ...commentNote(adoption.leftComments),
       ...linesOf(otherObjects(view)),
