@@ -45,7 +45,7 @@ export class MoveFolders {
     undo.push(() => void this.#host.removeFile(path));
   }
 
-  /** Saves compose.yaml as compose.old.yaml, with the file that it extends. An earlier such file stays too. */
+  /** Saves compose.yaml as compose.old.yaml, with the files that it refers to. An earlier such file stays too. */
   keepOldFiles(): void {
     const { paths } = this.#host;
     const [main, kept] = ["compose.yaml", "compose.old.yaml"].map((name) =>
@@ -56,7 +56,7 @@ export class MoveFolders {
       const earlier = paths.join(this.old, `compose.old.${time}.yaml`);
       this.#host.rename(paths.join(this.old, "compose.old.yaml"), earlier);
     }
-    for (const name of ["compose", "data-check"]) {
+    for (const name of ["compose", "data-check", "monitor-configs"]) {
       const text = this.#read(this.old, `${name}.yaml`);
       if (text && readStamp(text)) this.#write(paths.join(this.old, `${name}.old.yaml`), text);
     }
