@@ -380,13 +380,11 @@ async function finish(
     const style = styleOf(host, host.errors);
     const summary = summaryOf(tally, diagnostics, offer, failsForGap);
     const shown = isPretty ? forUsersSituation(host, inFull) : [];
-    const advice = shown.length > 0 ? adviseProduction(call, outcome) : "";
+    const isForYaml = call.has("fix") && !call.has("fix-yaml") && tally.programs === 0;
+    const unfixed = isForYaml ? "--fix only edits cluster files. For YAML, use --fix-yaml.\n" : "";
+    const advice = shown.length > 0 ? adviseProduction(call, outcome) + unfixed : "";
     host.writeError(renderReport(shown, style, summary, fixStatus, short, advice));
   }
-  if (call.has("fix") && !call.has("fix-yaml") && tally.programs === 0 && tally.deployments > 0)
-    host.writeError(
-      "Nothing was changed, because --fix only edits cluster files. For YAML, use --fix-yaml.\n",
-    );
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
   return exitCodeOf(verdict);
 }

@@ -49,7 +49,7 @@ describe("check", () => {
 
   test("says which default it assumes", async () => {
     expect((await findingsIn(values()))[0].help).toMatch(
-      /`repository` and `tag`.*assumes.*--chart/,
+      /5\.0\.19.*--chart.*`repository` and `tag`/,
     );
     expect((await findingsIn(resource("mode: cluster")))[0].help).toMatch(
       /silo.*assumes.*1\.3\.10/,
