@@ -51,9 +51,7 @@ describe("check", () => {
     expect((await findingsIn(values()))[0].help).toMatch(
       /5\.0\.19.*--chart.*`repository` and `tag`/,
     );
-    expect((await findingsIn(resource("mode: cluster")))[0].help).toMatch(
-      /silo.*assumes.*1\.3\.10/,
-    );
+    expect((await findingsIn(resource("mode: cluster")))[0].help).toMatch(/1\.3\.10.*silo/);
     expect((await findingsIn(onChart("5.0.19")))[0].help).not.toContain("assumes");
   });
 });
