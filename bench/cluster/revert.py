@@ -21,12 +21,13 @@ from project import ADDRESS, PROJECT_NAME
 from rounds import MILVUSC, run
 from searcher import COLLECTION, TIMEOUT_SECONDS, Searcher, fill
 
-SEGMENTS, ROWS = 4, 2000
+# About 200 MB, which Milvus can't load within the smallest limit that `check` accepts.
+SEGMENTS, ROWS = 8, 50_000
 PATIENCE_SECONDS = 600
 # Each has a statement for the cluster, and a setting for the target.
 FAULTS = {
     "panic": ("config { queryNode.scheduler.scheduleReadPolicy.name user-task-poling }", ""),
-    "memory": ("standalone { memory 64Mi }", ""),
+    "memory": ("standalone { memory 512Mi }", ""),
     "label": ("", "place standalone { node-label pool typo }"),
 }
 
