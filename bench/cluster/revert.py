@@ -21,8 +21,8 @@ from project import ADDRESS, PROJECT_NAME
 from rounds import MILVUSC, run
 from searcher import COLLECTION, TIMEOUT_SECONDS, Searcher, fill
 
-# About 200 MB, which Milvus can't load within the smallest limit that `check` accepts.
-SEGMENTS, ROWS = 8, 50_000
+# About 300 MB, which Milvus can't load within the smallest limit that `check` accepts.
+SEGMENTS, ROWS = 12, 50_000
 PATIENCE_SECONDS = 600
 # Each has a statement for the cluster, and a setting for the target.
 FAULTS = {
@@ -57,7 +57,7 @@ class Standalone:
         version = os.environ.get("MILVUSC_LIVE_MILVUS")
         place = {
             "compose": f"project {PROJECT_NAME}",
-            "k8s": f"namespace {PROJECT_NAME}; clients all",
+            "k8s": f"namespace {PROJECT_NAME} existing; clients all",
             "helm": f'namespace {PROJECT_NAME}; clients all; chart 5.0.19; values "own.yaml"',
         }[self.target]
         lines = [
@@ -105,7 +105,7 @@ class Standalone:
 
         self.attempt("node", MILVUSC, "build").check_returncode()
         release = ["bench", "milvus/milvus", "--version=5.0.19", f"--namespace={PROJECT_NAME}"]
-        return self.attempt("helm", "upgrade", *release, "--values=deploy/values.yaml", "--values=own.yaml", "--atomic").stdout
+        return self.attempt("helm", "upgrade", *release, "--values=deploy/values.yaml", "--atomic").stdout
 
     def remove(self) -> None:
         if self.namespace:
