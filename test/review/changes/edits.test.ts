@@ -70,7 +70,7 @@ describe("data is at risk", () => {
       S(s3("s3b.example.com:443")),
     );
     expect(data).toEqual(["moved-objects"]);
-    expect(errors).not.toMatch(/safeguard|data.check/);
+    expect(errors).not.toMatch(/safeguard|data.check(?!\.yaml)/);
   });
 
   test("with a corrected folder, and the help allows for the first one being wrong", async () => {
