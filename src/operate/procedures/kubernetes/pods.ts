@@ -2,11 +2,13 @@
 
 import { podFields } from "../../../../grammar/pod-fields.ts";
 import { type Fields, fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { catchFailure } from "../../apply/flow/session.ts";
 import { findTemplate } from "../../apply/kubernetes/checks/pods.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
 import { withFileTasks } from "../file-tasks.ts";
 import { createObject, deleteObject } from "./changes.ts";
+import { requestDeletion } from "./requests.ts";
 import { findObject, requireObject, type Site, waitUntil } from "./site.ts";
 import { requireStopped } from "./stopping.ts";
 import { copyLabel } from "./workloads.ts";
@@ -107,11 +109,24 @@ export async function runPod(
 export async function startPod(site: Site, settings: PodSettings, task: PodTask): Promise<void> {
   await deletePod(site);
   const pod = describePod(site, settings, task, await chooseResources(site, task.memory));
+  const created = await createPod(site, pod, task.memory);
+
+  // Another run may have taken over during that request, and the pod would then write to its finished copy.
+  const loss = await catchFailure(site.lock.check());
+  if (loss === undefined) return;
+
+  // The scheduler changes the pod's version, so only its UID is a condition.
+  const { resourceVersion: _, ...metadata } = created.metadata;
+  await requestDeletion(site.namespace, { ...created, metadata }, "Background");
+  throw loss;
+}
+
+async function createPod(site: Site, pod: KubeObject, memory = defaultMemory): Promise<KubeObject> {
   try {
-    await createObject(site, pod);
+    return await createObject(site, pod);
   } catch (error) {
     if (!(error instanceof Failure && /cpu|memory/.test(error.details.join(" ")))) throw error;
-    const variables = `COPY_CPU=250m COPY_MEMORY=${task.memory ?? defaultMemory}`;
+    const variables = `COPY_CPU=250m COPY_MEMORY=${memory}`;
     throw new Failure("couldn't create the pod that copies the data", [
       ...error.details,
       `To choose its requests and limits, run for example: export ${variables}`,

@@ -169,6 +169,21 @@ describe.each(await sampleOf(Object.entries(clusters), 2))("%s", (_, [text, inst
   });
 });
 
+test(
+  "a run that loses its lock as it creates a pod leaves no pod on the rollback copy",
+  long,
+  async () => {
+    const [team, text] = [await Team.with(), program()];
+    let isDue = true;
+    await run(team, text, upgrade, async (request) => {
+      if (!isDue || !isChange(request) || !request.includes('"kind":"Pod"')) return;
+      isDue = false;
+      await succeed(team, text, upgrade, undefined, `TAKE_OVER=${team.lock.run} `);
+    });
+    expect([isDue, team.cluster.objects.has("pod/a-copy")]).toEqual([false, false]);
+  },
+);
+
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } };';
 const rolling = "--upgrade rolling";
 const rollingClusters = [
