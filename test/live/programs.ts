@@ -406,7 +406,10 @@ export const journeys = {
   clients: clientPrograms,
   standby: standbyPrograms,
   embedded: embeddedPrograms,
-  tutorial: (version) => ({ first: starterOf("tutorial", version) }),
+  tutorial: (version) => ({
+    first: starterOf("tutorial", version),
+    onKubernetes: forRelease(starter("standalone", "k8s", "live-tutorial", "development"), version),
+  }),
   doctor: (version) => ({ file: handWritten("doctor", version) }),
   import: (version) => ({ file: handWritten("import", version) }),
   refused: () => ({ file: fileWith("") }),
