@@ -28,6 +28,7 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     expect(output).toMatch(/maxInterval\W+(?:value\W+)?30ms/i);
     expect(output).toContain("dmlChannelNum: 2\n");
     expect(output).toContain("UpdateNextTargetInterval: 2\n");
+    expect(output.includes("checkBalanceInterval: 3000\n")).toBe(mode === "standalone");
     expect(output).toContain(
       target === "compose" ? 'start_interval: "250ms"\n' : "periodSeconds: 2\n",
     );
@@ -111,7 +112,8 @@ describe("`tuning small`", () => {
     const files = { "cluster.mvs": `cluster a standalone < milvus 2.6.27; ${body} >` };
     return (await milvusc(["build", "--target", target], { files })).output.replace(/^#.*\n/gm, "");
   };
-  const keys = "rootCoord.dmlChannelNum 2; queryCoord.UpdateNextTargetInterval 2";
+  const keys =
+    "rootCoord.dmlChannelNum 2; queryCoord.UpdateNextTargetInterval 2; queryCoord.checkBalanceInterval 3000";
 
   test.each([
     ["compose", "", "healthcheck { interval 4s; retries 23 }"],
@@ -121,7 +123,7 @@ describe("`tuning small`", () => {
       "",
       "healthcheck { interval 2s; retries 45 }",
     ]),
-  ])("gives what the starters of 0.19 spelled out: %s %s", async (target, block, checks) => {
+  ])("stands for three keys and a health check: %s %s", async (target, block, checks) => {
     const tuned = await generate(`tuning small\n${block}`, target);
     expect(tuned).toContain("dmlChannelNum: 2");
     expect(tuned).toBe(await generate(`config { ${keys} }\n${checks}\n${block}`, target));

@@ -11,6 +11,13 @@ export const tunedKeys = {
   "queryCoord.UpdateNextTargetInterval": 2,
 } as const;
 
+/** A distributed cluster keeps Milvus's interval, because a query node that stops waits for these checks. */
+export const tunedStandaloneKeys = {
+  ...tunedKeys,
+  // Saves CPU, because a single query node has nothing to balance. This is the default of Milvus 2.5.8.
+  "queryCoord.checkBalanceInterval": 3000,
+} as const;
+
 /** Milvus counts as ready sooner. The retries keep the default's 90 seconds of patience. */
 export const tunedChecks = {
   // Requests leave a failed pod after 90 seconds instead of 30.

@@ -13,7 +13,7 @@ import {
 } from "../../catalog/version.ts";
 import { deadlineOf, manual } from "../../model/schedule.ts";
 import type { Scalar } from "../../model/schema.ts";
-import { tunedKeys } from "../../model/tuning.ts";
+import { tunedKeys, tunedStandaloneKeys } from "../../model/tuning.ts";
 import { isWithin } from "../../syntax/find.ts";
 import type { DeployContext } from "../context.ts";
 import type { WrittenKey } from "./config-blocks.ts";
@@ -32,7 +32,8 @@ export function keysOfSettings(
 
 function keysOfTuning(context: DeployContext): WrittenKey[] {
   const tuning = enabled(context.cluster.body, "tuning");
-  return tuning === undefined ? [] : keysFrom(context, tuning, tunedKeys);
+  const keys = context.mode === "standalone" ? tunedStandaloneKeys : tunedKeys;
+  return tuning === undefined ? [] : keysFrom(context, tuning, keys);
 }
 
 /** Returns the number in `copies`, if that setting has given some of the cluster's `keys`. */
