@@ -101,7 +101,13 @@ const ownValues: readonly (readonly [stores: Part, own: Part])[] = [
     },
   ],
   [{}, { values: "minio: { ingress: { enabled: true } }\netcd: { service: { type: NodePort } }" }],
-  [{ body: "attu" }, { values: "attu: { ingress: { enabled: true, hosts: [attu.example.com] } }" }],
+  [
+    { body: "attu" },
+    {
+      body: "authorization off",
+      values: "attu: { ingress: { enabled: true, hosts: [attu.example.com] } }",
+    },
+  ],
   [
     {},
     {
@@ -269,7 +275,10 @@ function sampleOf(target: TargetName, mode: string, parts: readonly Part[]): Sam
   const block = [...all("block"), ...(values ? ['values "own.yaml"'] : [])].join("; ");
   // A way in from outside needs a choice, and a login already is one.
   const hasLogin = all("body").some((text) => text.startsWith("authorization on"));
-  const statements = all("body").filter((text) => !hasLogin || text !== "authorization off");
+  const statements = all("body").filter(
+    (text, index, texts) =>
+      text !== "authorization off" || (!hasLogin && texts.indexOf(text) === index),
+  );
   const body = ["milvus 2.6.27", ...statements, `target ${target} { ${block} }`].join("; ");
   const files = Object.assign(
     {},

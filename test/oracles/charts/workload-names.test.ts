@@ -17,7 +17,7 @@ const programs = [
 withOracle("helm", findHelms, ([helm]) => {
   test.each(programs)("%s: %s; %s", async (mode, statements, settings) => {
     const program = `cluster a ${mode} < milvus 2.6.27; ${statements}; target helm { out "."; ${settings} } >`;
-    const { files, errors } = await milvusc(["build"], { files: { "cluster.mvs": program } });
+    const { files } = await milvusc(["build"], { files: { "cluster.mvs": program } });
     const text = files["values.yaml"];
     const { release, namespace, chart } = placeOf(text, helm);
 
@@ -25,7 +25,7 @@ withOracle("helm", findHelms, ([helm]) => {
       .objects.filter(({ kind }) => kind === "Deployment" || kind === "StatefulSet")
       .map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`);
     const view = reader.read([loadYaml({ name: "values.yaml", text }).value], {}).value;
-    const awaited = [...errors.matchAll(/rollout status (\S+)/g)].map(([, name]) => name);
+    const awaited = files["install-milvus.txt"].match(/(?<=rollout status )\S+/g) ?? [];
 
     expect(ownNames(view).toSorted()).toEqual(rendered.sort());
     expect(awaited).not.toEqual([]);

@@ -50,7 +50,9 @@ class Project extends Docker {
     if (words[0] !== "compose") return this.run(words, {});
 
     if (words.includes("--format=json")) {
-      const { services } = parse(this.world.read("", "compose.yaml"), { merge: true });
+      const text = this.world.read("", "compose.yaml");
+      if (text === undefined) throw "no configuration file provided: not found";
+      const { services } = parse(text, { merge: true });
       return JSON.stringify({ name: this.project, services });
     }
     if (words[1] === "run") return this.#startProbe(words);

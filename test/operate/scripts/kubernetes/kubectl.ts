@@ -230,7 +230,10 @@ const verbs = {
     const lines = wanted.map((one) => cluster.apply(one, "dry-run" in flags));
     if (!flags.output) return lines.join("");
 
-    const toStored = (one) => merged(cluster.objects.get(keyOf(one)), one);
+    const toStored = (one) => {
+      const live = cluster.objects.get(keyOf(one));
+      return merged(live, live ? withContainers(live, one) : one);
+    };
     return printJson(cluster, wanted.map(toStored), true);
   },
   patch({ cluster, words, flags, folder, objects }) {
