@@ -18,7 +18,8 @@ const firstJourneys = [
 
 /** `.ci/run` starts these files, but lacks the chart or the operator's definition for the tests with such names. */
 const partsOutsideCi = {
-  "apply/guest": "^apply helm ",
+  // Vitest joins the parts of a name with " > " to select a test, and with a space in its report.
+  "apply/guest": "^apply (?:> )?helm ",
   "apply/kubernetes": "^helm ",
   "check/refusals": "operator",
   "first-steps": "^helm ",
