@@ -159,11 +159,17 @@ export class World {
   #machine(controller) {
     const failed = { status: 1, output: "", errors: "connection refused" };
     let isKilled = false;
+    // While somebody else acts, this whole run stands still. Otherwise its polls would use up the other's time.
+    let pause: Promise<unknown> | undefined;
     const run = async (name, all, { input, variables, cwd, onLine, onText }) => {
       const words = all.filter((word) => !/^--(?:kube-)?context=/.test(word));
       const text = [name, ...words].join(" ");
       this.contexts?.push(all.find((word) => !words.includes(word))?.split("=")[1] ?? text);
-      if (this.beforeCall && !isKilled) await this.beforeCall(text);
+      if (this.beforeCall && !isKilled) {
+        const action = this.beforeCall(text);
+        pause = action ?? pause;
+        await pause;
+      }
       const fault = isKilled ? "refused" : this.fault(text, this.calls.push(text) - 1);
       if (fault === "ctrl-c") controller.abort();
       isKilled ||= fault === "killed";
@@ -192,7 +198,10 @@ export class World {
       name: this.computer,
       run,
       now: () => this.time,
-      wait: async (seconds) => this.pass(seconds),
+      wait: async (seconds) => {
+        if (pause) await pause;
+        this.pass(seconds);
+      },
       answers: async () => true,
       temporaryFolder: () => "/tmp/run",
       realPath: (path) => path,
