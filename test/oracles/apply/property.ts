@@ -110,7 +110,13 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
   await use(second);
   const fresh = await checkout.apply();
   expect(fresh.exit, fresh.errors).toBe(0);
-  expect(listContents(after), errors).toEqual(listContents(await cluster.read()));
+
+  // A chart's data store only gets its pause between replicas when it first has to restart.
+  const expected = listContents(await cluster.read());
+  const pauses = /patch statefulset (\S+) [^{]*\{\W+spec\W+minReadySeconds\W+(\d+)/g;
+  for (const [, name, seconds] of JSON.stringify(report.steps).matchAll(pauses))
+    expected[`StatefulSet ${name}`].spec.minReadySeconds = Number(seconds);
+  expect(listContents(after), errors).toEqual(expected);
   return doubtful.length > 0 ? "applied, but kept a doubtful Service" : report.outcome;
 }
 
