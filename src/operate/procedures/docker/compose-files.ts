@@ -177,7 +177,8 @@ export class ComposeFiles {
   async removeProject(site: Site): Promise<void> {
     await site.remove(site.services);
     const others = await this.#engine.containers(`${projectLabel}=${site.project}`);
-    if (others.length === 0) await this.run(["down"]);
+    // If another run has taken over and finished, the file already names the new project.
+    if (others.length === 0) await this.run([`--project-name=${site.project}`, "down"]);
     else
       site.run.print(
         `Milvus was removed from project "${site.project}", but these other containers remain: ` +

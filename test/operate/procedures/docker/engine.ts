@@ -155,7 +155,8 @@ export class Engine extends Docker {
       ""
     ).split("\n---\n");
     if (text === "" || text.includes("rollback is unfinished")) throw "no valid configuration file";
-    this.project = parse(text, { merge: true }).name;
+    const given = all.find((word) => word.startsWith("--project-name="))?.split("=")[1];
+    this.project = given ?? parse(text, { merge: true }).name;
 
     const { services } = this.load(text, options.variables);
     const names = words.filter((word) => word in services);

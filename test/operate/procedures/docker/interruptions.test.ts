@@ -77,6 +77,13 @@ const procedures = {
   ],
 };
 
+test("a rename that has lost its lock doesn't take the new project down", patience, async () => {
+  const [prepare, command] = procedures["a rename"];
+  const server = await prepare();
+  await server.runWith(command, /^docker compose .*down$/, () => server.succeed(command));
+  expect(server.docker.named("b-standalone-1")?.State.Status, server.log).toBe("running");
+});
+
 /** A kill after one of these calls is also the kill before the next one. */
 const changingCall =
   /^docker (?:create|rm|stop|volume (?:create|rm)|run .*:\/to |run .*--entrypoint=sh|compose (?!.*--dry-run).*\b(?:up|exec|down|run --rm) ?)/s;

@@ -56,7 +56,7 @@ class Project extends Docker {
       return JSON.stringify({ name: this.project, services });
     }
     if (words[1] === "run") return this.#startProbe(words);
-    if (words[1] === "down" || words[1] === "exec" || words.includes("--no-start")) return "";
+    if (words.includes("down") || words[1] === "exec" || words.includes("--no-start")) return "";
     return this.run(words, {});
   }
 
