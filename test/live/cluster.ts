@@ -261,6 +261,7 @@ export class Cluster {
       ${this.service ? "k get pods,pvc; k get events | tail -n 20" : ""}
       for one in $(docker ps -a --filter name=^$name --format '{{.Names}}'); do
         docker ps -a --filter name=^$one$ --format '== {{.Names}}: {{.Status}}'; docker logs --tail 8 $one 2>&1 | cut -c 1-300
+        docker logs $one 2>&1 | grep -m 3 -E '^(panic|fatal error):' | cut -c 1-300
       done`);
     process.stderr.write(text);
   }
