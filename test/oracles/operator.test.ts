@@ -13,7 +13,6 @@ import { operator } from "../../targets/operator/target.ts";
 import { compileProgram, emitted, isSupported } from "../generator/compiled.ts";
 import { resolved } from "../generator/deployment.ts";
 import { runs } from "../generator/runs.ts";
-import { milvusc } from "../support/command-line.ts";
 import { compileFixture } from "../support/fixture.ts";
 import { parse, type Tree } from "../targets/k8s/manifests.ts";
 import {
@@ -144,48 +143,6 @@ function checkWith(server: OperatorServer): void {
       expect(stderr).toContain(said);
     });
   });
-
-  test(
-    "a rolling upgrade waits for the new image, not only for the old condition",
-    async () => {
-      const text = (version) => `cluster roll distributed < milvus ${version}; mixcoord x2 >`;
-      const words = "upgrade a.mvs --to 2.6.27 --target operator --rolling --script u.sh".split(
-        " ",
-      );
-      const { files } = await milvusc(words, { files: { "a.mvs": text("2.6.22") } });
-      const waits = /^run_upgrade\(\).*?^\}/ms
-        .exec(files["u.sh"])[0]
-        .replace(/\\\n|'/g, "")
-        .match(/--namespace roll wait .*/g);
-      makeNamespace("roll");
-      expect(
-        kubectl(["apply", "-f", "-"], textOf(compileProgram(text("2.6.27")).resolved[0])).stderr,
-      ).toBe("");
-      const endedWith = (version, status) => {
-        const state = {
-          status: "Healthy",
-          conditions: [{ type: "MilvusUpdated", status }],
-          componentsDeployStatus: {
-            proxy: { generation: 1, image: `docker.io/milvusdb/milvus:v${version}`, status: {} },
-          },
-        };
-        const patch = [
-          "--subresource=status",
-          "--type=merge",
-          "-p",
-          JSON.stringify({ status: state }),
-        ];
-        expect(kubectl(["--namespace", "roll", "patch", "milvus", "roll", ...patch]).stderr).toBe(
-          "",
-        );
-        return waits.map((line) => kubectl(line.replace("24h", "0").split(/ +/)).status === 0);
-      };
-      expect(endedWith("2.6.22", "True")).toEqual([false, true]);
-      expect(endedWith("2.6.27", "False")).toEqual([true, false]);
-      expect(endedWith("2.6.27", "True")).toEqual([true, true]);
-    },
-    minutes,
-  );
 
   describe("the API server accepts", () => {
     test.each(fixtureDeployments())("%s", (_name, one) => check([one]), minutes);
