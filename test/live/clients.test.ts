@@ -32,7 +32,8 @@ print("found", client.search("notes", [[1.0, 0.0]], limit=1)[0][0]["id"])
     id: 2,
     file: "client.mjs",
     program: "node",
-    trust: /^ +tls: .*\n/m,
+    // The server name stays, because Node.js refuses an IP address in its place before it sees a certificate.
+    trust: /rootCertPath: "[^"]+", /,
     script: `${node}
 const collection_name = "notes";
 const { status } = await client.upsert({ collection_name, data: [{ id: 2, vector: [0, 1] }] });

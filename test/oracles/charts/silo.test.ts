@@ -66,8 +66,8 @@ withOracle("silo", findTools, ({ helm, server }) => {
       );
       const { files } = await milvusc(["build"], { files: { "cluster.mvs": program } });
       const resource = files["deploy/milvus.yaml"];
-      const secrets = (resource.match(/for name in .*/g) ?? []).flatMap((line) =>
-        objectsIn(shell(`${line} --dry-run=client -o yaml`)),
+      const secrets = (files["deploy/install-milvus.txt"].match(/for name in .*/g) ?? []).flatMap(
+        (line) => objectsIn(shell(`${line} --dry-run=client -o yaml`)),
       );
       const ofMinio = renderDependencies([resource], helm).filter(
         ({ metadata }) => metadata.labels?.app === "minio",
