@@ -232,7 +232,9 @@ const verbs = {
 
     const toStored = (one) => {
       const live = cluster.objects.get(keyOf(one));
-      return merged(live, live ? withContainers(live, one) : one);
+      // Helm keeps what was patched into a container. For kubectl, replacing the list stands in for its record.
+      const isHelms = one.metadata.annotations?.["meta.helm.sh/release-name"] !== undefined;
+      return merged(live, live && isHelms ? withContainers(live, one) : one);
     };
     return printJson(cluster, wanted.map(toStored), true);
   },
