@@ -224,12 +224,9 @@ spec: { template: { spec: { containers: [{ name: milvus, image: "milvusdb/milvus
   expect(await codes("overlays/milvus.yaml")).not.toMatch(/invalid|missing/);
 });
 
-test.each([
-  ["apiVersion", "apiversion", "Milvus"],
-  ["kind", "type", "milvus.io/v1beta1"],
-])("only `check` reads a resource without %s", async (field, other, place) => {
-  const text = resource("components: { image: milvusdb/milvus:v2.6.27 }").replace(field, other);
-  expect(await found(text)).toContain(`invalid-field ${place}`);
+test("only `check` reads a resource without apiVersion", async () => {
+  const text = resource("components: { image: milvusdb/milvus:v2.6.27 }").replace("apiV", "apiv");
+  expect(await found(text)).toContain("invalid-field Milvus");
   const { program } = await importDeployment([{ name: "a.yaml", text }], { namespace: "shop" });
   expect(program).toBeUndefined();
 });

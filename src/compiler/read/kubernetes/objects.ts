@@ -8,16 +8,12 @@ import { get, itemsAt, textAt, type YamlFile, type YamlNode } from "../node.ts";
 import { known, symbolic, type Value } from "../value.ts";
 import type { Given, Group, Port, View, Workload } from "../view.ts";
 
-/** The operator's resource is often alone in its file, which `check` would then not recognize without a `kind`. */
-function kindOf(document: YamlNode): string | undefined {
-  const isOperators = textAt(document, "apiVersion")?.startsWith("milvus.io/");
-  return textAt(document, "kind") ?? (isOperators && get(document, "spec") ? "Milvus" : undefined);
-}
-
 /** Also with a misspelt or missing `apiVersion`, so that `check` can report that. */
 export function isObject(document: YamlNode): boolean {
   const isShaped = get(document, "metadata", "name") && get(document, "spec");
-  return Boolean(textAt(document, "apiVersion") ?? isShaped) && kindOf(document) !== undefined;
+  return (
+    Boolean(textAt(document, "apiVersion") ?? isShaped) && textAt(document, "kind") !== undefined
+  );
 }
 
 /** `kubectl get -o yaml` wraps several objects in a list. */
@@ -39,7 +35,7 @@ export function ofKind(objects: readonly YamlNode[], kind: string): readonly Yam
 /** Also with a guessed group, such as zilliztech.com, so that `check` can report that. */
 export function isMilvusResource(object: YamlNode): boolean {
   return (
-    /^Milvus(?:Cluster)?$/.test(kindOf(object) ?? "") &&
+    /^Milvus(?:Cluster)?$/.test(textAt(object, "kind") ?? "") &&
     /^(?:milvus\.\w+\/|(?:milvus\.)?zilliz)/.test(textAt(object, "apiVersion") ?? "milvus.io/")
   );
 }

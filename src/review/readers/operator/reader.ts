@@ -32,13 +32,12 @@ import { operatorLayers, type Resource, storeWorkloads, unreadValues } from "./d
 import { fieldsBesidePods, roleFields, roleWorkloads } from "./roles.ts";
 
 export const reader: Reader = {
-  // A resource without a `kind` or the operator's `apiVersion` was never applied, so only `check` reads it.
+  // A resource without the operator's `apiVersion` was never applied, so only `check` reads it.
   recognizes: (files, given) =>
     objectsIn(files).some(
       (one) =>
         isMilvusResource(one) &&
-        (given?.trustsNames ||
-          (get(one, "kind") && textAt(one, "apiVersion")?.startsWith("milvus.io/"))),
+        (given?.trustsNames || textAt(one, "apiVersion")?.startsWith("milvus.io/")),
     ),
   refersTo: ({ documents }) =>
     documents.length > 0 &&
