@@ -42,6 +42,9 @@ const withOtherValues = [
   "authorization on; config { common.security.managementMetricsOnly false }",
   "environment production; attu; monitor; config { queryCoord.clusterLevelLoadReplicaNumber 3 }",
   "environment production; survive host; workload { vectors 10M; dim 768 }; querynode { memory 4Gi }",
+  "environment production; survive zone; storage kafka, minio(4), etcd(3)",
+  "environment production; expose client 19530; storage pulsar(3), minio(6), etcd",
+  "environment production; survive host; monitor; storage kafka(3)",
 ].map((body) => `cluster a distributed < milvus 2.6.27; ${body} >`);
 
 test("the helps and fixes of all rules and codes", () => {
