@@ -53,9 +53,11 @@ export function fieldErrors(view: View, reader: Reader): readonly Diagnostic[] {
     yaml.check({ ...contextOf(view, reader, "development"), report });
   }
   const errors = log.diagnostics.filter(isError).map(withOddSpaceNamed);
-  return isMeant
-    ? errors
-    : errors.filter(({ code, params }) => code === invalidField.code && params?.key === "kind");
+  const hidesResource = ({ code, params, primary }: Diagnostic): boolean =>
+    code === invalidField.code &&
+    (params?.key === "kind" ||
+      (params?.key === "apiVersion" && isForOperator(primary.source.text)));
+  return isMeant ? errors : errors.filter(hidesResource);
 }
 
 /** YAML takes a no-break space for a letter, so a key or a value looks right and is not. */

@@ -224,9 +224,30 @@ spec: { template: { spec: { containers: [{ name: milvus, image: "milvusdb/milvus
   expect(await codes("overlays/milvus.yaml")).not.toMatch(/invalid|missing/);
 });
 
-test("only `check` reads a resource without apiVersion", async () => {
-  const text = resource("components: { image: milvusdb/milvus:v2.6.27 }").replace("apiV", "apiv");
-  expect(await found(text)).toContain("invalid-field Milvus");
+test.each(["servics", "service", "Services"])(
+  "a Compose file that says %s is refused at that key",
+  async (key) => {
+    const text = `${key}:\n  milvus: { image: "milvusdb/milvus:v2.6.27" }\n`;
+    expect(await found(text, { name: "compose.yaml" })).toContain(`unknown-field ${key}`);
+    expect(await found(text, { name: "settings.yaml" })).not.toContain(`unknown-field ${key}`);
+  },
+);
+
+const withImage = resource("components: { image: milvusdb/milvus:v2.6.27 }");
+const withoutKind = (text) => text.replace(/^kind: .*\n/m, "");
+const namespace = "apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n---\n";
+
+test.each([
+  ["apiVersion", withImage.replace("apiV", "apiv"), "Milvus"],
+  ["kind", withoutKind(withImage), "milvus.io/v1beta1"],
+  ["kind or an image", withoutKind(resource("mode: standalone")), "milvus.io/v1beta1"],
+  [
+    "kind, after another object",
+    namespace + withoutKind(resource("mode: standalone")),
+    "milvus.io/v1beta1",
+  ],
+])("only `check` reads a resource without %s", async (_, text, place) => {
+  expect(await found(text)).toContain(`invalid-field ${place}`);
   const { program } = await importDeployment([{ name: "a.yaml", text }], { namespace: "shop" });
   expect(program).toBeUndefined();
 });

@@ -2,6 +2,7 @@
 
 import { createReport } from "../../../base/diagnostics/define.ts";
 import { createCollector, type Result } from "../../../base/diagnostics/diagnostic.ts";
+import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { type Load, type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { isComposePart, serviceLabel } from "../../../compiler/model/service-names.ts";
@@ -57,7 +58,9 @@ export const reader: Reader = {
     files.some(({ source, documents }) =>
       documents.some(
         (one) =>
-          (get(one, "services")?.fields || isWithoutServices(one, source)) &&
+          (get(one, "services")?.fields ||
+            isWithoutServices(one, source) ||
+            misspellsServices(one, source)) &&
           !get(one, "apiVersion"),
       ),
     ),
@@ -68,12 +71,24 @@ export const reader: Reader = {
   spell: (setting) => spellings[setting],
 };
 
+const composeName = /compose[^\\/]*$/;
+
+/** Compose refuses such a file, so `check` must report the key. */
+function misspellsServices(document: YamlNode, { name }: SourceFile): boolean {
+  return (
+    composeName.test(name) &&
+    entriesAt(document).some(
+      ([key, value]) =>
+        entriesAt(value).some(([, service]) => get(service, "image")) && suggest(key, ["services"]),
+    )
+  );
+}
+
 /** A file may only include others, or name the project or a volume. Other tools have these keys too, but also more. */
 function isWithoutServices(document: YamlNode, { name }: SourceFile): boolean {
   const keys = /^(?:include|name|version|networks|volumes|configs|secrets|x-.*)$/;
   const isAmendment =
-    /compose[^\\/]*$/.test(name) &&
-    (get(document, "name") ?? get(document, "volumes")) !== undefined;
+    composeName.test(name) && (get(document, "name") ?? get(document, "volumes")) !== undefined;
   return (
     (get(document, "include")?.items !== undefined || isAmendment) &&
     entriesAt(document).every(([key]) => keys.test(key))

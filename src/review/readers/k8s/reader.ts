@@ -45,13 +45,23 @@ const spellings: Readonly<Partial<Record<Spelled, string>>> = {
   health: "readinessProbe",
 };
 
+/** The operator's resource without its `kind` deploys nothing, but it is a manifest, and `check` must report it. */
+function hasResourceWithoutKind({ documents }: YamlFile): boolean {
+  return documents.some(
+    (one) => textAt(one, "apiVersion")?.startsWith("milvus.io/") && !isObject(one),
+  );
+}
+
 export const reader: Reader = {
   recognizes: (files) =>
     files.every(
       (file) =>
-        file.documents.length === 0 || file.documents.some(isObject) || isKustomization(file),
+        file.documents.length === 0 ||
+        file.documents.some(isObject) ||
+        isKustomization(file) ||
+        hasResourceWithoutKind(file),
     ) &&
-    objectsIn(files).length > 0 &&
+    (objectsIn(files).length > 0 || files.some(hasResourceWithoutKind)) &&
     !objectsIn(files).some(isMilvusResource),
   read,
   // Files that define the same object are alternatives, such as one for each stage.
