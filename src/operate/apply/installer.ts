@@ -107,8 +107,8 @@ export interface Installed {
   readonly removed?: readonly string[];
   /** What has left the program and stays, and why, such as `Ingress milvus: you passed --no-prune`. */
   readonly kept?: readonly string[];
-  /** Whether `kept` names a field that a person has added. That is drift, although no step removes it. */
-  readonly hasAddedFields?: boolean;
+  /** The lines of `kept` that name a field that a person has added. That is drift, although no step removes it. */
+  readonly addedFields?: readonly string[];
   readonly unchecked?: Findings["unchecked"];
   readonly warnings?: Findings["warnings"];
   /** Empty if the cluster is what the files say. */

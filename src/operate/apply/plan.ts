@@ -40,7 +40,7 @@ type Lists = "fields" | "notes" | "removed" | "kept" | "unchecked" | "refusals" 
 
 export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly difference: Difference;
-  readonly hasAddedFields?: boolean | undefined;
+  readonly addedFields?: Installed["addedFields"] | undefined;
   /** What is installed, as its files would describe it. */
   readonly installedView?: ClusterView | undefined;
   /** The components that a first start creates, such as `proxy x2`. */
@@ -146,7 +146,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     fields,
     removed,
     kept,
-    hasAddedFields: installed.hasAddedFields,
+    addedFields: installed.addedFields,
     unchecked,
     refusals,
     steps,
@@ -242,7 +242,7 @@ export function reachesRank(plan: Plan, limit: Limit): boolean {
   const { difference, steps, fields, removed, unchecked, presence } = plan;
   const isSeenToDiffer = presence === "none" || fields.length + removed.length > 0;
   const hasDrift = changesCluster(steps) && (isSeenToDiffer || unchecked.length === 0);
-  if ((hasDrift || plan.hasAddedFields) && limit === "restart") return true;
+  if ((hasDrift || plan.addedFields?.length) && limit === "restart") return true;
 
   return difference.changes.some((change) => reaches(change, limit));
 }
@@ -362,7 +362,7 @@ function chooseHeading(
   if (difference.changes.length > 0) return noteOf(difference, titles.nothing);
   if (refusals.length > 0) return "this change wasn't applied";
   if (presence === "none") return (history && describeStart(history)) ?? "new";
-  if (installed.hasAddedFields && steps.length === 0) return "some fields were added manually";
+  if (installed.addedFields?.length && steps.length === 0) return "some fields were added manually";
 
   const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
   if (isUnknown) return "no changes were found, but some checks were skipped";

@@ -54,8 +54,8 @@ export async function refuseRank(session: Session, plan: Plan): Promise<Refusal 
       "Some fields were added to the cluster manually. Add them to the cluster file, or remove " +
       "them with `kubectl edit`.";
     const remedy = [
-      ...(plan.steps.length > 0 || !plan.hasAddedFields ? [withoutLimit] : []),
-      ...(plan.hasAddedFields ? [ofFields] : []),
+      ...(plan.steps.length > 0 || !plan.addedFields?.length ? [withoutLimit] : []),
+      ...(plan.addedFields?.length ? [ofFields] : []),
     ];
     return { code: "exceeded-rank", reason: renderNotice(cause), remedy };
   }

@@ -25,7 +25,7 @@ import type { Plan } from "../plan.ts";
 import type { Procedure, ProcedureSession } from "./cluster.ts";
 import { compileProgram, withVersion } from "./versions.ts";
 
-type Drift = Pick<Plan, "fields" | "kept" | "hasAddedFields">;
+type Drift = Pick<Plan, "fields" | "addedFields">;
 
 /** Throws unless OVERWRITE=1 gives the hotfixes up. `plan` compares the cluster with the new files. */
 export async function refuseHotfixes(
@@ -45,7 +45,7 @@ export async function refuseHotfixes(
       : await compareWithEarlierFiles(cluster, procedure, plan);
   const lines = [
     ...drift.fields.filter((field) => isHotfix(cluster, field)).map(printField),
-    ...(drift.hasAddedFields ? drift.kept : []),
+    ...(drift.addedFields ?? []),
     ...(procedure.name === "move" ? listAbandonedEdits(cluster) : []),
   ];
   if (lines.length === 0) return;
@@ -97,8 +97,7 @@ async function compareWithEarlierFiles(
   const isUndone = ({ object, path }: FieldChange): boolean =>
     plan.presence !== "whole" ||
     plan.fields.some((field) => field.object === object && field.path.join() === path.join());
-  const { fields, kept = [], hasAddedFields } = installed;
-  return { fields: fields.filter(isUndone), kept, hasAddedFields };
+  return { fields: installed.fields.filter(isUndone), addedFields: installed.addedFields };
 }
 
 /** Returns what `apply` would see if the earlier files were the new ones. */

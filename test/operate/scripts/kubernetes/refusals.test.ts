@@ -150,6 +150,25 @@ test("a hotfix with kubectl, also in the store that is migrated", long, async ()
   await team.succeed(folder, "OVERWRITE=1 sh move.sh check");
 });
 
+test("a field that someone added is a hotfix, and their autoscaler is not", long, async () => {
+  const team = await Team.with();
+  const folder = await team.move();
+  const { metadata } = team.cluster.get("statefulset/standalone");
+  metadata.labels.owner = "search";
+  const fieldsV1 = { "f:metadata": { "f:labels": { "f:owner": {} } } };
+  metadata.managedFields = [{ manager: "kubectl-edit", operation: "Update", fieldsV1 }];
+  team.cluster.create({
+    apiVersion: "autoscaling/v2",
+    kind: "HorizontalPodAutoscaler",
+    metadata: { name: "by-hand" },
+    spec: { scaleTargetRef: { kind: "StatefulSet", name: "standalone" } },
+  });
+
+  const output = await expectRefusal(team, folder);
+  expect(output).toMatch(/labels\.owner was added manually/);
+  expect(output).not.toContain("by-hand");
+});
+
 test(
   "where only the new files set a field, a default is no hotfix, but a limit is",
   long,

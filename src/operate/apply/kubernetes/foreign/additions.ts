@@ -26,7 +26,7 @@ export async function withAdditions<T extends Installed>(
   ]);
 
   const kept = [...(installed.kept ?? []), ...autoscalers, ...fields];
-  return { ...installed, kept, hasAddedFields: fields.length > 0 };
+  return { ...installed, kept, addedFields: fields };
 }
 
 async function readForeignAutoscalers(
