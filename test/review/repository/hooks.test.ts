@@ -401,7 +401,7 @@ test.each(["check", "check-yaml"])(
   "the hook %s says once that a deployment is gone",
   async (id) => {
     commit({ "compose.yaml": compose });
-    stage({ "compose.yaml": compose.replace("services:", "servces:") });
+    stage({ "compose.yaml": compose.replace("services:", "x-disabled:") });
     expect(await runHook(id)).toMatch(/^0 note\[partly-checked\].* in HEAD/);
 
     stage({ "compose.yaml": "services: { web: { image: nginx } }\n" });
