@@ -19,8 +19,7 @@ const bodies = [
 const targets = ["compose", "k8s", "helm", "operator"];
 const programs = bodies
   .flatMap((body) => targets.map((target) => `cluster a ${body}\n target ${target} { } >`))
-  .filter((text) => !/survive.*compose|attu.*operator|seaweedfs.*(?:helm|operator)/s.test(text))
-  .filter((_, index) => !process.env.SAMPLE || index % 8 === 0);
+  .filter((text) => !/survive.*compose|attu.*operator|seaweedfs.*(?:helm|operator)/s.test(text));
 
 const asProduction = { environment: "production" };
 const patchOptions = ["--as", "production", "--fix", "--unsafe-fixes"];
@@ -36,9 +35,13 @@ test.each(programs)("one patch solves %j", async (text) => {
     expect(new Set(advice.match(store)).size, advice).toBeLessThan(2);
 
   const patched = await fix(sources, { ...asProduction, unsafeFixes: true });
-  // The user decides on a second loaded copy.
+  // The user decides on a second loaded copy, on a newer release line, and on keys for an external store.
+  const isForUser = ({ code, message }) =>
+    message.includes("for 1 in-memory replica") ||
+    (code === "known-vulnerability" && text.includes("milvus 2.5")) ||
+    (code === "disabled-data-check" && text.includes("external s3"));
   const diagnostics = patched.diagnostics.filter(
-    ({ severity, message }) => severity !== "note" && !message.includes("for 1 in-memory replica"),
+    (diagnostic) => diagnostic.severity !== "note" && !isForUser(diagnostic),
   );
   expect(described({ diagnostics }), patched.sources[0].text).toBe("");
 });
