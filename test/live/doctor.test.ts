@@ -53,13 +53,19 @@ test("beside a missing etcd, it starts no Milvus, and stops one that runs", asyn
   await cluster.expectRows();
 });
 
+/** Overwrites a WAL record near byte 3000. Each record starts with its length in 8 bytes, and is padded to 8 bytes. */
+const damageWal = (offset) => `rm -rf volumes/etcd/member.damaged
+  wal=$(ls -t volumes/etcd/member/wal/*.wal | head -n 1); at=0; size=0
+  until [ $at -gt 3000 ] && [ $size -gt 64 ]; do
+    at=$((at + size)); size=$((8 + ($(od -An -tu4 -j$at -N4 $wal) + 7) / 8 * 8))
+  done
+  printf damaged! | dd of=$wal bs=1 seek=$((at + ${offset})) conv=notrunc`;
+
 test.each([
-  [
-    "etcd",
-    "printf damaged! | dd of=$(ls -t volumes/etcd/member/wal/*.wal | head -n 1) bs=1 seek=3000 conv=notrunc",
-  ],
+  ["etcd-length", damageWal(0)],
+  ["etcd", damageWal(32)],
   ["rocksmq", "echo damaged >volumes/milvus/rdb_data/$(cat volumes/milvus/rdb_data/CURRENT)"],
-])("the files of %s are damaged", async (store, damage) => {
+])("damaged files: %s", async (store, damage) => {
   await cluster.shell("docker compose stop");
   await cluster.asRoot(damage);
   await up();

@@ -22,10 +22,11 @@ function milvus(...issues: readonly number[]): string {
   return issues.map((issue) => `milvus-io/milvus#${issue}`).join(", ");
 }
 
-/** etcd's last words if a record of its WAL has a wrong checksum, or cannot be decoded. */
+/** What etcd logs if a record of its WAL has a wrong checksum, cannot be decoded, or has an impossible length. */
 export const damagedWal = {
   checksum: "walpb: crc mismatch",
   encoding: 'discovery failed","error":"proto: ',
+  length: ".wal.broken",
 } as const;
 
 const rows: Readonly<Record<string, readonly Row[]>> = {
@@ -60,6 +61,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   "damaged-store": [
     ["server", damagedWal.checksum, "etcd-io/etcd#11220"],
     ["etcd", damagedWal.encoding, "etcd-io/etcd server/wal/decoder.go"],
+    ["etcd", damagedWal.length, seen],
     ["server", "failed to recover v3 backend from snapshot", "etcd-io/etcd#14569"],
     ["server", "failed to open database", seen],
     ["milvus", "Corruption: ", milvus(26303), "2.2"],

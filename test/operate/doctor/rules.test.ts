@@ -112,11 +112,40 @@ test.each([
   expect(JSON.stringify(diagnostics).includes("--entrypoint etcdutl")).toBe(isRebuilt);
 });
 
+const repairedWal =
+  '{"level":"warn","msg":"ignored file in WAL directory","path":"0000000000000000-0000000000000000.wal.broken"}';
+const unappliedWrite =
+  '{"level":"warn","msg":"failed to revoke lease","error":"etcdserver: request timed out"}';
+
+test.each([
+  ["and its writes time out", {}, "damaged-store"],
+  ["before its last start", { repairedAt: -60 }, "stalled-etcd"],
+  ["and its writes timed out long ago", { timedOutAgo: 600 }, "stalled-etcd"],
+  ["and a few writes have timed out", { count: 3 }, "stalled-etcd"],
+  ["and has crashed since", { hasCrashed: true }, "unknown-failure"],
+])("etcd has repaired its WAL %s", async (_, given, code) => {
+  const { repairedAt = 0, timedOutAgo = 5, count = 20, hasCrashed } = given;
+  const { diagnostics } = await diagnosis(({ at, milvus, etcd }) => {
+    crash(milvus, at);
+    milvus.log = digested(at - 6, "panic: etcdserver: request timed out");
+    etcd.log = [
+      entry(repairedWal, etcd.startedAt + repairedAt, { level: "warning", count: 2 }),
+      entry(unappliedWrite, at - timedOutAgo, { level: "warning", count }),
+    ];
+    if (hasCrashed) crash(etcd, at);
+  });
+  expect(diagnostics[0].code).toBe(code);
+  expect(JSON.stringify(diagnostics).includes("--entrypoint etcdutl")).toBe(
+    code === "damaged-store",
+  );
+});
+
 test("each signature of a server's log has a line", () => {
   const lacking = signatures.filter(
     ({ from, code, text }) =>
       !["engine", "client"].includes(from) &&
       !text.includes("waiting for") &&
+      !repairedWal.includes(text) &&
       !inLogs.some(
         (one) => one.code === code && one.line.toLowerCase().includes(text.toLowerCase()),
       ),

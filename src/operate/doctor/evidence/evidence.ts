@@ -41,7 +41,8 @@ function contains(text: string, signature: Signature): boolean {
   return text.toLowerCase().includes(signature.text.toLowerCase());
 }
 
-function sightings(system: System, code: string): readonly Sighting[] {
+/** The signatures of a code, however long ago they were logged. */
+export function sightings(system: System, code: string): readonly Sighting[] {
   const own = signatures.filter((one) => one.code === code);
   const members = hasCrashedStore(system) ? system.members.filter(isStore) : system.members;
   return members.flatMap((member) => {

@@ -1,7 +1,8 @@
 import { shellWord } from "../../../../base/text/shell.ts";
 import { damagedWal } from "../../../../compiler/catalog/signatures.ts";
-import { milvusOf, type System, storeOf } from "../../../cluster/system.ts";
-import { isCurrent, loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
+import { type Member, milvusOf, type System, storeOf } from "../../../cluster/system.ts";
+import { isCurrent, loggedByUnready, type Sighting, sightings } from "../../evidence/evidence.ts";
+import { servesRequests } from "../../evidence/requests.ts";
 import { chained, onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 
@@ -74,6 +75,32 @@ function isOnlyUnopened({ member, signature }: Sighting, system: System): boolea
   );
 }
 
+/** So many writes of etcd's own must have timed out. It retries each expired lease every few seconds. */
+const fewestTimeouts = 10;
+
+/**
+ * etcd takes a damaged length for a torn write, cuts its WAL off there, and names the original at every start. That is
+ * harmless unless the WAL now ends before the database. Then etcd passes its health check, but applies no write.
+ */
+function findTruncatedWals(system: System): readonly Sighting[] {
+  if (servesRequests(system)) return [];
+
+  const appliesNoWrites = (member: Member): boolean =>
+    member.condition === "ready" &&
+    (member.log ?? []).some(
+      (entry) =>
+        entry.text.includes("etcdserver: request timed out") &&
+        entry.count >= fewestTimeouts &&
+        isCurrent(entry, member, system),
+    );
+  return sightings(system, "damaged-store").filter(
+    ({ member, entry, signature }) =>
+      signature.text === damagedWal.length &&
+      entry.last >= (member.startedAt ?? 0) - 1 &&
+      appliesNoWrites(member),
+  );
+}
+
 export const damagedStore = defineSystemRule({
   code: "damaged-store",
   severity: "error",
@@ -82,6 +109,7 @@ export const damagedStore = defineSystemRule({
   symptoms: [
     "a container exits every time it starts, after a power failure or a full disk",
     "`snapshot file doesn't exist`",
+    "etcd is healthy after it has repaired its write-ahead log, but every write times out",
   ],
   why: "The data store can't read its own files.",
   help:
@@ -92,9 +120,11 @@ export const damagedStore = defineSystemRule({
   source: "etcd-io/etcd#11220, etcd-io/etcd#14569, milvus-io/milvus#26303",
   messages: { damaged: message`the data files of ${"who"} are corrupted` },
   check(system, report) {
-    const found = loggedByUnready(system, "damaged-store").filter(
-      (sighting) => !isOnlyUnopened(sighting, system),
+    const fatal = loggedByUnready(system, "damaged-store").filter(
+      (sighting) =>
+        sighting.signature.text !== damagedWal.length && !isOnlyUnopened(sighting, system),
     );
+    const found = [...fatal, ...findTruncatedWals(system)];
     if (found[0] !== undefined)
       report("damaged", {
         ...findingOf(found, system),
