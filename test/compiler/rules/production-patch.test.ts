@@ -24,6 +24,12 @@ const programs = bodies
 const asProduction = { environment: "production" };
 const patchOptions = ["--as", "production", "--fix", "--unsafe-fixes"];
 
+/** These warnings must stay, because no patch may choose a newer release line or invent access keys. */
+const leftToUser = [
+  [/milvus 2\.5/, "known-vulnerability"],
+  [/external s3.*target (?:helm|operator)/s, "disabled-data-check"],
+];
+
 test.each(programs)("one patch solves %j", async (text) => {
   const sources = [{ name: "a.mvs", text }];
   const advice = (await check(sources, asProduction))
@@ -35,15 +41,15 @@ test.each(programs)("one patch solves %j", async (text) => {
     expect(new Set(advice.match(store)).size, advice).toBeLessThan(2);
 
   const patched = await fix(sources, { ...asProduction, unsafeFixes: true });
-  // The user decides on a second loaded copy, on a newer release line, and on keys for an external store.
-  const isForUser = ({ code, message }) =>
-    message.includes("for 1 in-memory replica") ||
-    (code === "known-vulnerability" && text.includes("milvus 2.5")) ||
-    (code === "disabled-data-check" && text.includes("external s3"));
+  // The user decides on a second loaded copy.
   const diagnostics = patched.diagnostics.filter(
-    (diagnostic) => diagnostic.severity !== "note" && !isForUser(diagnostic),
+    ({ severity, message }) => severity !== "note" && !message.includes("for 1 in-memory replica"),
   );
-  expect(described({ diagnostics }), patched.sources[0].text).toBe("");
+  const expected = leftToUser.filter(([pattern]) => pattern.test(text)).map(([, code]) => code);
+  expect(
+    diagnostics.map(({ code }) => code),
+    `${patched.sources[0].text}\n${described({ diagnostics })}`,
+  ).toEqual(expected);
 });
 
 test.each(["standalone", "distributed"])(
