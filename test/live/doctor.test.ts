@@ -54,7 +54,7 @@ test("beside a missing etcd, it starts no Milvus, and stops one that runs", asyn
 });
 
 /** Overwrites a WAL record near byte 3000. Each record starts with its length in 8 bytes, and is padded to 8 bytes. */
-const damageWal = (offset) => `rm -rf volumes/etcd/member.damaged
+const damageWal = (offset) => `
   wal=$(ls -t volumes/etcd/member/wal/*.wal | head -n 1); at=0; size=0
   until [ $at -gt 3000 ] && [ $size -gt 64 ]; do
     at=$((at + size)); size=$((8 + ($(od -An -tu4 -j$at -N4 $wal) + 7) / 8 * 8))

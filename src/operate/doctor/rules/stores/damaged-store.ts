@@ -13,6 +13,9 @@ const etcdHelp =
   "First, stop the cluster and make a copy of all its data. Then restore a backup or, if etcd has several " +
   `members, replace the damaged one. ${neverEmpty} For other repairs, run \`milvusc explain damaged-store\`.`;
 
+/** An earlier repair may have left a directory of the same name, which then gets a number. */
+const moveAside = "mv -T --backup=numbered";
+
 /** A repair that moves the damaged files aside and deletes nothing. Undefined if none is known. */
 function repairOf(
   { member, signature }: Sighting,
@@ -43,7 +46,7 @@ function repairOf(
         "Restore a backup, or move the directories of RocksMQ (the built-in message queue) aside with the " +
         "commands below. That keeps all flushed rows, but you'll lose any that weren't flushed yet.",
       commands: steps(
-        shell(`for dir in ${path} ${path}_meta_kv; do mv -T "$dir" "$dir.damaged"; done`),
+        shell(`for dir in ${path} ${path}_meta_kv; do ${moveAside} "$dir" "$dir.damaged"; done`),
       ),
     };
 
@@ -59,7 +62,9 @@ function repairOf(
         "etcdutl",
         `snapshot restore ${path}/member/snap/db --skip-hash-check --data-dir ${path}/rebuilt`,
       ),
-      shell(`cd ${path}; mv -T member member.damaged; mv rebuilt/member member; rmdir rebuilt`),
+      shell(
+        `cd ${path}; ${moveAside} member member.damaged; mv rebuilt/member member; rmdir rebuilt`,
+      ),
     ),
   };
 }
@@ -75,7 +80,7 @@ function isOnlyUnopened({ member, signature }: Sighting, system: System): boolea
   );
 }
 
-/** So many writes of etcd's own must have timed out. It retries each expired lease every few seconds. */
+/** etcd retries revoking each expired lease every few seconds, so a lasting fault soon has this many timeouts. */
 const fewestTimeouts = 10;
 
 /**
