@@ -1,14 +1,10 @@
 /** A Compose project that 0.12 imported in place keeps its volumes, also through the fix of `fixed-volume-name`. */
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { milvusc } from "../support/command-line.ts";
-import { listFiles } from "../support/fixture.ts";
-import { frozenText } from "./releases.ts";
+import { frozenFiles } from "./releases.ts";
 
-const folder = "46a14dc0/imported-0.12";
-const paths = listFiles(join(import.meta.dirname, "../../fixtures/releases", folder));
-const frozen = Object.fromEntries(paths.map((path) => [path, frozenText(folder, path)]));
+const frozen = frozenFiles("46a14dc0", "imported-0.12");
 const emittedOf = (files) => parse(files["milvus/compose.yaml"], { merge: true });
 
 /** The real name and the path of each store's volume, read without the product's readers. */

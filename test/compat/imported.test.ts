@@ -1,14 +1,10 @@
 /** A Helm release that 0.8 imported, with own values and a file of passwords, builds to the same values. */
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { milvusc } from "../support/command-line.ts";
-import { listFiles } from "../support/fixture.ts";
-import { frozenText } from "./releases.ts";
+import { frozenFiles } from "./releases.ts";
 
-const folder = "325127f1/imported-0.8";
-const paths = listFiles(join(import.meta.dirname, "../../fixtures/releases", folder));
-const files = Object.fromEntries(paths.map((path) => [path, frozenText(folder, path)]));
+const files = frozenFiles("325127f1", "imported-0.8");
 const values = "shop-helm/values.yaml";
 
 test("the unedited program builds, and changes no value", async () => {

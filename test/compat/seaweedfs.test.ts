@@ -1,15 +1,11 @@
 /** Release 0.7 deployed SeaweedFS 4.18, which loses data. A rebuild replaces that container, and no other store. */
-import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvusc } from "../support/command-line.ts";
-import { listFiles } from "../support/fixture.ts";
-import { frozenText } from "./releases.ts";
+import { frozenFiles } from "./releases.ts";
 
-const folder = "1f385eb2/seaweedfs-4.18";
-const paths = listFiles(join(import.meta.dirname, "../../fixtures/releases", folder));
-const files = Object.fromEntries(paths.map((path) => [path, frozenText(folder, path)]));
+const files = frozenFiles("1f385eb2", "seaweedfs-4.18");
 
 /** What Compose and Kubernetes compare to decide on a restart, read without the product's readers. */
 function containersIn(all, target) {

@@ -1,9 +1,8 @@
-/** `copies`, `management` and a store's `version` mean what their long forms do, or are reported. */
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { applyEdits } from "../../src/base/diagnostics/fix.ts";
 import { starter } from "../../src/cli/starters.ts";
 import { build, check } from "../../src/index.ts";
+import { frozenText } from "../compat/releases.ts";
 import { milvusc } from "../support/command-line.ts";
 import { compileText } from "../support/compile.ts";
 import { inLongForm, inShortForm } from "./long-forms.ts";
@@ -40,7 +39,7 @@ describe("changing a starter to these words restarts nothing", () => {
   });
 
   test("for the one that 0.15 wrote", async () => {
-    const released = readFileSync("fixtures/releases/544f9404/starter-0.15/cluster.mvs", "utf8");
+    const released = frozenText("544f9404", "starter-0.15/cluster.mvs");
     const rewritten = inShortForm(released);
     expect(rewritten).not.toMatch(/^ *config|image "/m);
     expect(await outputOf(rewritten, "k8s")).toEqual(await outputOf(released, "k8s"));

@@ -1,6 +1,6 @@
 /** `data-check-script file`. test/live/scripts.test.ts starts such files. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -8,6 +8,7 @@ import { parse } from "yaml";
 import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { runningView } from "../../../src/operate/cluster/docker/running-view.ts";
 import { reader } from "../../../src/review/readers/compose/reader.ts";
+import { frozenText } from "../../compat/releases.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const setting = "data-check-script file";
@@ -152,11 +153,7 @@ test("the file also runs with the line ends of Windows", async () => {
 });
 
 test("an update from 0.3 names the command that removes the old containers of the check", async () => {
-  const frozen = (name) =>
-    readFileSync(
-      join(import.meta.dirname, "../../../fixtures/releases/da18459a/standalone", name),
-      "utf8",
-    );
+  const frozen = (name) => frozenText("da18459a", `standalone/${name}`);
   const files = {
     "main.mvs": frozen("main.mvs"),
     "compose/compose.yaml": frozen("compose/compose.yaml"),
