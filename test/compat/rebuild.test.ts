@@ -111,7 +111,7 @@ const ofLastRelease = [
   {
     name: "starter",
     files: Object.fromEntries(
-      Object.entries(frozenFiles(lastRelease, "starter-0.19")).map(([path, text]) => [
+      Object.entries(frozenFiles(lastRelease, "starter-0.20")).map(([path, text]) => [
         `app/${path}`,
         text,
       ]),
@@ -132,14 +132,7 @@ test.each(ofLastRelease)(
     const fixed = createMemoryHost({ files: { ...files, [source]: built.files[source] } });
     const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
-    const isNew = (path: string): boolean =>
-      !(path in files) &&
-      /(?:(?:data-check|monitor-configs)\.yaml|install-milvus\.txt|\.gitattributes)$/.test(path);
-    expect(
-      Object.keys(built.files)
-        .filter((path) => !isNew(path))
-        .sort(),
-    ).toEqual(Object.keys(files).sort());
+    expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
     expect(undisturbedStores(files[source], storesIn(built.files, target, out))).toEqual(
       undisturbedStores(files[source], storesIn(files, target, out)),
     );

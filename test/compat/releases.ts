@@ -6,7 +6,7 @@ import { strFromU8, unzipSync } from "fflate";
 const folder = join(import.meta.dirname, "../../fixtures/releases");
 
 export const firstRelease = "e5680787";
-export const lastRelease = "ac364025";
+export const lastRelease = "40647c7d";
 export const releases = readdirSync(folder).map((name) => basename(name, ".zip"));
 
 const archives = new Map(
