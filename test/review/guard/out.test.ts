@@ -81,7 +81,7 @@ describe("a plain build", () => {
     `);
     const values = files["deploy/prod/values.yaml"];
     expect(readFileSync(`${folder}/expected/prod.helm.yaml`, "utf8")).toContain(
-      values.slice(values.indexOf("\n\n")),
+      values.slice(values.indexOf("\n\n") + 2),
     );
   });
 
