@@ -17,7 +17,7 @@ const nodeSettings = {
 };
 
 /**
- * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/compiler/catalog/milvus/roles.ts lists
+ * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/catalog/milvus/roles.ts lists
  * the roles.
  */
 export const roleStatement = entry(

@@ -27,7 +27,7 @@ export const onlyVersion = {
 export const compiledTemplates = {
   name: "compiled-templates",
   setup({ onLoad }) {
-    // Same options as in src/compiler/emit/template.ts.
+    // Same options as in targets/shared/template.ts.
     const options = { strict: true, _with: false, localsName: "it", compileDebug: false };
     onLoad({ filter: /\.ejs$/ }, ({ path }) => {
       const template = new ejs.Template(readFileSync(path, "utf8"), options);

@@ -1,5 +1,5 @@
 /**
- * Writes a table of fields in src/compiler/catalog/generated/ from the JSON schema of the program that reads them:
+ * Writes a table of fields in src/catalog/generated/ from the JSON schema of the program that reads them:
  *
  *     node scripts/generate-fields.mjs compose PATH/docker-compose
  *     node scripts/generate-fields.mjs kubernetes KUBECONFIG
@@ -143,7 +143,7 @@ export function operatorTable(text) {
 }
 
 export const fileOf = (name) =>
-  fileURLToPath(new URL(`../src/compiler/catalog/generated/${name}-fields.json`, import.meta.url));
+  fileURLToPath(new URL(`../src/catalog/generated/${name}-fields.json`, import.meta.url));
 
 const tables = {
   compose: composeTable,

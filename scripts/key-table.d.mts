@@ -1,4 +1,4 @@
-import type { ConfigurationKey } from "../src/compiler/catalog/configuration.ts";
+import type { ConfigurationKey } from "../src/catalog/configuration.ts";
 
 type KeyTable = Record<
   string,

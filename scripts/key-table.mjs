@@ -1,12 +1,12 @@
 /**
- * Reads and writes src/compiler/catalog/configuration-keys.json. For each key, that file lists the release series in which its
+ * Reads and writes scripts/data/configuration-keys.json. For each key, that file lists the release series in which its
  * definition changes: `"a.b": { "2.3": { "type": "int" }, "2.6": null }` is a key of 2.3, 2.4 and 2.5.
  * `sources` has all series, the oldest first.
  */
 import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 
-export const keyTableFile = "src/compiler/catalog/configuration-keys.json";
+export const keyTableFile = "scripts/data/configuration-keys.json";
 
 /** Returns `{ source, keys }` for each series, with all keys of that series. */
 export function readKeyTable(text = readFileSync(keyTableFile, "utf8")) {

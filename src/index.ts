@@ -3,6 +3,7 @@
  * editors and web pages. The command line uses them too.
  */
 
+import type { Output } from "../targets/shared/produce.ts";
 import {
   type Diagnostic,
   type Edit,
@@ -24,15 +25,14 @@ import {
   type Span,
 } from "./base/text/source.ts";
 import { toolVersion } from "./base/version.ts";
+import type { OutputFile } from "./compiler/artifact.ts";
 import { loaderOf, type ReadText } from "./compiler/bind/loader.ts";
-import { isIr } from "./compiler/compat/diagnostics.ts";
 import type { Resolution } from "./compiler/compile.ts";
-import type { OutputFile } from "./compiler/emit/artifact.ts";
-import type { Output } from "./compiler/emit/produce.ts";
-import type { Resolved } from "./compiler/model/origins.ts";
 import type { Document } from "./compiler/syntax/ast.ts";
 import { parse as parseSource } from "./compiler/syntax/parse.ts";
 import { print } from "./compiler/syntax/print.ts";
+import { isIr } from "./ir/ir-files.ts";
+import type { Resolved } from "./ir/origins.ts";
 import type { Diagnosis } from "./operate/doctor/diagnosis.ts";
 import { loadPlatform } from "./operate/platforms/index.ts";
 import type {
@@ -184,7 +184,7 @@ function readIrs(sources: readonly SourceFile[]): Promise<Resolution[]> {
   return Promise.all(
     sources
       .filter(isIr)
-      .map(async (source) => (await import("./compiler/compat/read-ir.ts")).readIr(source)),
+      .map(async (source) => (await import("./review/ir-files/read-ir.ts")).readIr(source)),
   );
 }
 
@@ -244,7 +244,7 @@ export async function build(inputs: readonly SourceFile[], options: BuildOptions
   const entries = targetEntries.filter(({ name }) => options.targets.includes(name));
   if (hasErrors(diagnostics) || entries.length === 0)
     return { files: [], outputs: [], diagnostics, resolved };
-  const { produceAll } = await import("./compiler/emit/produce.ts");
+  const { produceAll } = await import("../targets/shared/produce.ts");
   const chosen = resolved.filter(({ deployment: { name } }) => name === (cluster ?? name));
   const plan = { toolVersion: version, form, sourceOf };
   const outputs = produceAll(chosen, await loadTargets(entries), plan);

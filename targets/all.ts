@@ -1,5 +1,5 @@
 /** All targets, already loaded, for the public API and tests. */
-import type { Target } from "../src/compiler/emit/target.ts";
+import type { Target } from "../src/compiler/target.ts";
 import { emitters } from "./index.ts";
 
 export const targets: readonly Target[] = await Promise.all(

@@ -1,5 +1,5 @@
 /** The registry of emitters. The reviewer and the operating part each have a table with the same names. */
-import type { Target, TargetSummary } from "../src/compiler/emit/target.ts";
+import type { Target, TargetSummary } from "../src/compiler/target.ts";
 import { summary as compose } from "./compose/summary.ts";
 import { summary as helm } from "./helm/summary.ts";
 import { summary as k8s } from "./k8s/summary.ts";

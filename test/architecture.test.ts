@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix, relative, sep } from "node:path";
 import { expect, test } from "vitest";
-import { roles } from "../src/compiler/catalog/milvus/roles.ts";
-import { products } from "../src/compiler/catalog/products.ts";
+import { roles } from "../src/catalog/milvus/roles.ts";
+import { products } from "../src/catalog/products.ts";
 import { targetEntries } from "../src/review/targets.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -13,20 +13,20 @@ interface Allowed {
   readonly packages?: readonly string[];
 }
 
-const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
+const base = ["src/base/text", "src/base/diagnostics", "src/ir"];
 const podFields = "grammar/pod-fields.ts";
 const keywordTypes = ["grammar/entry.ts", "grammar/vocabulary.ts"];
-const corrections = "src/compiler/catalog/milvus/corrections.ts";
-const publicValues = "src/compiler/catalog/public-values.ts";
+const corrections = "src/catalog/milvus/corrections.ts";
+const publicValues = "src/catalog/public-values.ts";
 const reading = [
   ...base,
   publicValues,
-  "src/compiler/survival/members.ts",
-  "src/compiler/catalog",
-  "src/compiler/read",
-  "src/compiler/project",
+  "src/catalog/stores/spare-members.ts",
+  "src/catalog",
+  "src/view",
+  "src/view/project",
 ];
-const finding = [...reading, "src/compiler/read/find"];
+const finding = [...reading, "src/view/find"];
 
 /** What each module may import. A module is a folder or a file. */
 const modules: Readonly<Record<string, Allowed>> = {
@@ -37,16 +37,16 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: ["src/base/text", "src/base/diagnostics", "grammar", publicValues],
     packages: ["chevrotain"],
   },
-  "src/compiler/model": {
+  "src/ir": {
     modules: ["src/base/text", "src/base/diagnostics", ...keywordTypes],
     packages: ["zod/mini"],
   },
-  "src/compiler/catalog": { modules: ["src/base/text", "src/compiler/model"] },
-  [publicValues]: { modules: [...base, "src/compiler/catalog"] },
-  "src/compiler/catalog/charts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
-  "src/compiler/catalog/outbound.ts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
-  "src/compiler/catalog/listeners.ts": {
-    modules: [...base, "src/compiler/catalog", "src/compiler/catalog/outbound.ts"],
+  "src/catalog": { modules: ["src/base/text", "src/ir"] },
+  [publicValues]: { modules: [...base, "src/catalog"] },
+  "src/catalog/charts": { modules: ["src/ir", "src/catalog"] },
+  "src/catalog/outbound.ts": { modules: ["src/ir", "src/catalog"] },
+  "src/catalog/listeners.ts": {
+    modules: [...base, "src/catalog", "src/catalog/outbound.ts"],
   },
   "src/compiler/bind": {
     modules: [
@@ -54,73 +54,67 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/text",
       "src/base/diagnostics",
       "src/compiler/syntax",
-      "src/compiler/model",
-      "src/compiler/catalog",
+      "src/ir",
+      "src/catalog",
       "grammar",
     ],
   },
   "src/compiler/resolve": {
-    modules: [
-      ...base,
-      "src/compiler/syntax",
-      "src/compiler/catalog",
-      "src/compiler/bind",
-      "grammar",
-    ],
+    modules: [...base, "src/compiler/syntax", "src/catalog", "src/compiler/bind", "grammar"],
   },
-  "src/compiler/survival": {
-    modules: [...base, "src/compiler/catalog", "src/compiler/catalog/charts"],
+  "src/advice/survival": {
+    modules: [...base, "src/catalog", "src/catalog/charts"],
   },
-  "src/compiler/rules": {
+  "src/advice/rules": {
     modules: [
       ...reading,
-      "src/compiler/survival",
+      "src/advice/survival",
       "src/compiler/syntax",
-      "src/compiler/catalog/listeners.ts",
-      "src/compiler/catalog/charts",
+      "src/catalog/listeners.ts",
+      "src/catalog/charts",
     ],
   },
-  "src/compiler/rules/order/stages.ts": { modules: base },
-  "src/compiler/graph": {
+  "src/compiler/passes/order/stages.ts": { modules: base },
+  "src/advice/diagram": {
     modules: [
       publicValues,
       ...base,
-      "src/compiler/catalog",
-      "src/compiler/survival",
-      "src/compiler/rules/order/stages.ts",
+      "src/catalog",
+      "src/advice/survival",
+      "src/compiler/passes/order/stages.ts",
     ],
   },
-  "src/compiler/read": {
-    modules: [...base, publicValues, "src/compiler/catalog", "src/compiler/catalog/charts"],
+  "src/view": {
+    modules: [...base, publicValues, "src/catalog", "src/catalog/charts"],
     packages: ["yaml"],
   },
-  "src/compiler/read/find": { modules: [...reading, "src/compiler/catalog/charts/assumed.ts"] },
-  "src/compiler/project": {
+  "src/view/find": { modules: [...reading, "src/catalog/charts/assumed.ts"] },
+  "src/view/project": {
     modules: [
       ...reading,
-      "src/compiler/emit/stamp.ts",
+      "targets/shared/stamp.ts",
       "src/base/host/entries.ts",
       "src/base/host/host.ts",
     ],
   },
-  "src/compiler/compat": {
-    modules: [...reading, "grammar", "src/compiler/rules/order/stages.ts"],
+  "src/review/ir-files": {
+    modules: [...reading, "grammar", "src/compiler/passes/order/stages.ts"],
     packages: ["zod/mini"],
   },
-  "src/compiler/emit": {
+  "targets/shared": {
     modules: [
       ...base,
-      "src/compiler/catalog/charts",
-      "src/compiler/catalog/outbound.ts",
-      "src/compiler/catalog/listeners.ts",
-      "src/compiler/catalog/version.ts",
-      "src/compiler/catalog/stores/healing.ts",
-      "src/compiler/catalog/stores/heal-obstacles.ts",
-      "src/compiler/catalog/stores/long-stop.ts",
-      "src/compiler/catalog/stores/seaweed-folder.ts",
+      "src/catalog/charts",
+      "src/catalog/outbound.ts",
+      "src/catalog/listeners.ts",
+      "src/catalog/version.ts",
+      "src/catalog/stores/healing.ts",
+      "src/catalog/stores/heal-obstacles.ts",
+      "src/catalog/stores/long-stop.ts",
+      "src/catalog/stores/seaweed-folder.ts",
       "src/compiler/syntax/edit.ts",
-      "src/compiler/survival/members.ts",
-      "src/compiler/read",
+      "src/catalog/stores/spare-members.ts",
+      "src/view",
       podFields,
       corrections,
       ...keywordTypes,
@@ -131,15 +125,15 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: [
       "src/base/version.ts",
       ...finding,
-      "src/compiler/catalog/charts/store-policies.ts",
+      "src/catalog/charts/store-policies.ts",
       "src/review/changes/chart",
       "src/compiler/syntax",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/advice/rules",
+      "targets/shared",
       podFields,
     ],
   },
-  "src/review/changes/chart": { modules: [...reading, "src/compiler/catalog/charts"] },
+  "src/review/changes/chart": { modules: [...reading, "src/catalog/charts"] },
   "src/operate/scripts": {
     modules: [
       "src/operate/cluster/kubernetes/labels.ts",
@@ -147,11 +141,11 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/review/repository",
       ...reading,
       "src/compiler/syntax",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/advice/rules",
+      "targets/shared",
       "src/review/changes",
       podFields,
-      "src/compiler/emit/scripts",
+      "targets/shared/scripts",
       "src/operate/platforms/index.ts",
     ],
     packages: ["zod/mini"],
@@ -160,8 +154,8 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: [
       ...finding,
       "src/compiler/syntax",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/advice/rules",
+      "targets/shared",
       "src/review/changes",
       "src/compiler/compile.ts",
       podFields,
@@ -171,8 +165,8 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: [
       ...finding,
       "src/base/version.ts",
-      "src/compiler/catalog/charts",
-      "src/compiler/rules",
+      "src/catalog/charts",
+      "src/advice/rules",
       "src/review/changes",
       "src/review/import",
       "src/compiler/compile.ts",
@@ -183,9 +177,9 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/merged": {
     modules: [
       ...reading,
-      "src/compiler/catalog/charts",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/catalog/charts",
+      "src/advice/rules",
+      "targets/shared",
       "src/review/changes",
       "src/review/lint",
       "src/compiler/compile.ts",
@@ -193,26 +187,26 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   targets: {
     modules: [
-      "src/compiler/catalog/minimum-versions.ts",
-      "src/compiler/project",
+      "src/catalog/minimum-versions.ts",
+      "src/view/project",
       ...base,
-      "src/compiler/rules/order/stages.ts",
-      "src/compiler/emit",
-      "src/compiler/catalog/charts",
-      "src/compiler/catalog/outbound.ts",
-      "src/compiler/catalog/listeners.ts",
-      "src/compiler/catalog/stores/seaweed-folder.ts",
+      "src/compiler/passes/order/stages.ts",
+      "targets/shared",
+      "src/catalog/charts",
+      "src/catalog/outbound.ts",
+      "src/catalog/listeners.ts",
+      "src/catalog/stores/seaweed-folder.ts",
       podFields,
       corrections,
-      "src/compiler/emit/scripts",
+      "targets/shared/scripts",
     ],
   },
-  "src/review/readers": { modules: [...finding, "src/compiler/catalog/charts"] },
+  "src/view/readers": { modules: [...finding, "src/catalog/charts"] },
   "src/operate/platforms": {
     modules: [
       ...reading,
       "src/compiler/syntax",
-      "src/compiler/catalog/charts",
+      "src/catalog/charts",
       "src/review/changes",
       "src/operate/scripts",
       "targets",
@@ -221,14 +215,14 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/importers": {
     modules: [
       ...finding,
-      "src/compiler/rules/view-queries.ts",
-      "src/compiler/rules/keys/compose-problems.ts",
-      "src/compiler/catalog/charts",
-      "src/compiler/emit",
+      "src/advice/rules/view-queries.ts",
+      "src/advice/rules/keys/compose-problems.ts",
+      "src/catalog/charts",
+      "targets/shared",
       "src/review/changes",
       "src/review/import",
       "targets",
-      "src/review/readers",
+      "src/view/readers",
     ],
   },
   "targets/index.ts": { modules: ["*"] },
@@ -236,8 +230,8 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/programs.ts": { modules: ["*"] },
   "src/operate/platforms/index.ts": { modules: ["*"] },
   "src/base/version.ts": { modules: ["package.json"] },
-  "src/compiler/emit/scripts": {
-    modules: [...base, "src/compiler/catalog", "src/compiler/emit"],
+  "targets/shared/scripts": {
+    modules: [...base, "src/catalog", "targets/shared"],
     packages: ["@noble/hashes/sha2.js", "@noble/hashes/utils.js"],
   },
   "targets/all.ts": { modules: ["*"] },
@@ -247,11 +241,11 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/text",
       "src/base/diagnostics",
       "src/compiler/syntax",
-      "src/compiler/model",
-      "src/compiler/catalog",
+      "src/ir",
+      "src/catalog",
       "src/compiler/bind",
-      "src/compiler/graph",
-      "src/compiler/read",
+      "src/advice/diagram",
+      "src/view",
       "src/review/import",
       "src/review/programs.ts",
       "src/review/targets.ts",
@@ -288,11 +282,11 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...reading,
       "src/base/host",
       "src/base/host/host.ts",
-      "src/compiler/emit",
-      "src/compiler/survival/topology.ts",
+      "targets/shared",
+      "src/advice/survival/topology.ts",
       "src/review/changes",
       "src/review/guard",
-      "src/review/readers",
+      "src/view/readers",
       "src/review/repository",
       "src/review/targets.ts",
       "targets",
@@ -302,14 +296,14 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/operate/doctor": {
     modules: [
       ...reading,
-      "src/compiler/survival",
+      "src/advice/survival",
       "src/operate/cluster",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/advice/rules",
+      "targets/shared",
       "src/review/changes",
       "src/review/lint",
       "src/review/targets.ts",
-      "src/review/readers",
+      "src/view/readers",
       "src/operate/platforms",
     ],
     packages: ["zod/mini"],
@@ -319,13 +313,13 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...finding,
       "src/base/host/entries.ts",
       "src/base/host/paths.ts",
-      "src/compiler/catalog/charts",
+      "src/catalog/charts",
       "src/compiler/bind",
       "src/compiler/syntax",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/advice/rules",
+      "targets/shared",
       "src/review/changes",
-      "src/compiler/compat",
+      "src/review/ir-files",
       "src/review/lint",
       "src/base/host/host.ts",
       "src/review/codes.ts",
@@ -338,9 +332,9 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/guard": {
     modules: [
       ...reading,
-      "src/compiler/rules",
+      "src/advice/rules",
       "src/compiler/syntax/parse.ts",
-      "src/compiler/emit",
+      "targets/shared",
       "src/review/changes",
       "src/review/lint",
       "src/review/merged",
@@ -349,7 +343,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host/host.ts",
       "src/review/targets.ts",
       "targets",
-      "src/review/readers",
+      "src/view/readers",
       "src/base/version.ts",
     ],
   },
@@ -358,9 +352,9 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...finding,
       "src/compiler/syntax/find.ts",
       "src/compiler/bind",
-      "src/compiler/compat",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/review/ir-files",
+      "src/advice/rules",
+      "targets/shared",
       "src/review/changes",
       "src/review/lint",
       "src/review/repository",
@@ -379,8 +373,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/review/guard",
       "src/review/programs.ts",
       "src/base/host/host.ts",
-      "src/compiler/catalog/charts",
-      "src/compiler/rules",
+      "src/catalog/charts",
+      "src/advice/rules",
       "src/review/changes",
       "src/review/check",
       "src/review/lint",
@@ -395,9 +389,9 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...reading,
       "src/base/host",
       "src/base/host/host.ts",
-      "src/compiler/catalog/charts",
-      "src/compiler/emit",
-      "src/compiler/emit/scripts",
+      "src/catalog/charts",
+      "targets/shared",
+      "targets/shared/scripts",
       "src/operate/apply",
       "src/operate/cluster",
       "src/operate/platforms",
@@ -412,12 +406,12 @@ const modules: Readonly<Record<string, Allowed>> = {
     modules: [
       "src/operate/procedures",
       "src/base/version.ts",
-      "src/compiler/survival",
-      "src/compiler/rules/security/short-credentials.ts",
+      "src/advice/survival",
+      "src/advice/rules/security/short-credentials.ts",
       "src/review/guard",
       ...reading,
-      "src/compiler/catalog/charts",
-      "src/compiler/emit",
+      "src/catalog/charts",
+      "targets/shared",
       "src/review/changes",
       "src/review/repository",
       "src/operate/scripts",
@@ -427,7 +421,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host",
       "src/base/host/host.ts",
       "targets",
-      "src/review/readers",
+      "src/view/readers",
       "src/operate/platforms/index.ts",
     ],
     packages: ["zod/mini"],
@@ -444,7 +438,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/operate/doctor/collect": {
     modules: [
       ...reading,
-      "src/compiler/emit/stamp.ts",
+      "targets/shared/stamp.ts",
       "src/operate/cluster",
       "src/operate/doctor",
       "src/base/host",
@@ -459,12 +453,12 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/text",
       "src/base/diagnostics",
       "src/compiler/syntax",
-      "src/compiler/model",
+      "src/ir",
       "src/compiler/bind",
       "src/compiler/resolve",
-      "src/compiler/compat",
-      "src/compiler/rules",
-      "src/compiler/emit",
+      "src/review/ir-files",
+      "src/advice/rules",
+      "targets/shared",
     ],
   },
   "src/review/on-demand.ts": { modules: ["*"] },
@@ -586,8 +580,8 @@ test("no files import each other in a cycle", () => {
 test("only one file imports yaml, and only one imports ejs", () => {
   const users = (name: string) =>
     product.filter((source) => importsOf(source).includes(name)).map(({ path }) => path);
-  expect(users("ejs")).toEqual(["src/compiler/emit/template.ts"]);
-  expect(users("yaml")).toEqual(["src/compiler/read/yaml.ts"]);
+  expect(users("ejs")).toEqual(["targets/shared/template.ts"]);
+  expect(users("yaml")).toEqual(["src/view/yaml.ts"]);
 });
 
 // The formatter limits code to 100 columns. Comments may have 120.
@@ -703,8 +697,8 @@ test("comparing, upgrading and importing name no target", () => {
 
 test("each product, Milvus line, command and target is in its registry once", () => {
   const registries: readonly [folder: string, registry: string, pattern: RegExp][] = [
-    ["src/compiler/catalog/components", "src/compiler/catalog/products.ts", /\.ts$/],
-    ["src/compiler/catalog/versions", "src/compiler/catalog/version.ts", /\.ts$/],
+    ["src/catalog/components", "src/catalog/products.ts", /\.ts$/],
+    ["src/catalog/versions", "src/catalog/version.ts", /\.ts$/],
     ["src/cli/commands", "src/cli/commands/index.ts", /^(?!index).*\.ts$/],
   ];
   for (const [folder, registry, pattern] of registries) {

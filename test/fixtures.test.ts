@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { renderPretty } from "../src/base/diagnostics/render/pretty.ts";
-import { Workspace } from "../src/compiler/model/schema.ts";
+import { Workspace } from "../src/ir/schema.ts";
 import { targets } from "../targets/all.ts";
 import { k8s } from "../targets/k8s/target.ts";
 import { described } from "./support/compile.ts";

@@ -1,7 +1,7 @@
 /** The programs of the live tests compile for each series of Milvus, and name only images that can be pulled. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { lines } from "../src/compiler/catalog/version.ts";
+import { lines } from "../src/catalog/version.ts";
 import { examineJourney, whyUnavailable } from "./live/images.ts";
 import { journeys } from "./live/programs.ts";
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { fileRules } from "../src/compiler/rules/file-rules.ts";
-import { rules } from "../src/compiler/rules/index.ts";
+import { fileRules } from "../src/advice/rules/file-rules.ts";
+import { rules } from "../src/advice/rules/index.ts";
 import { systemRules } from "../src/operate/doctor/rules/index.ts";
 import { changeKinds } from "../src/review/changes/compare.ts";
 import { deletedDeployment } from "../src/review/changes/kinds/deletions.ts";
@@ -19,7 +19,7 @@ function codesDefinedIn(folder) {
 }
 
 test.each([
-  ["src/compiler/rules", [...rules, ...fileRules]],
+  ["src/advice/rules", [...rules, ...fileRules]],
   ["src/operate/doctor", systemRules],
   // A deleted deployment has no second view, so difference.ts reports it.
   ["src/review/changes", [...changeKinds, deletedDeployment]],

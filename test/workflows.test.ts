@@ -6,7 +6,7 @@ import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { imageJob, listJobs } from "../scripts/gate/jobs.mjs";
-import { lines } from "../src/compiler/catalog/version.ts";
+import { lines } from "../src/catalog/version.ts";
 import { program } from "./support/built.ts";
 
 const root = join(import.meta.dirname, "..");

@@ -8,7 +8,7 @@ import { buildSync } from "esbuild";
 const formula = buildSync({
   stdin: {
     contents: 'export * from "./sizing/load.ts"; export { keyValues } from "./keys/values.ts";',
-    resolveDir: `${import.meta.dirname}/../../src/compiler/catalog`,
+    resolveDir: `${import.meta.dirname}/../../src/catalog`,
   },
   bundle: true,
   format: "esm",

@@ -49,7 +49,7 @@ function readOptions() {
 
 function readRelease(text) {
   const [, series, patch] = /^(\d+\.\d+)(\.\d+)?$/.exec(text) ?? [];
-  const path = `src/compiler/catalog/versions/${series}.ts`;
+  const path = `src/catalog/versions/${series}.ts`;
   if (!existsSync(path)) refuse(`--milvus ${text} is no release of a supported series.`);
   return {
     series,

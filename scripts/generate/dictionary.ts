@@ -1,6 +1,6 @@
 /** The page of the manual that lists the main words of the dictionary. */
-import { terms } from "../../src/compiler/bind/dictionary/index.ts";
-import { generalStatement, nested, type Term } from "../../src/compiler/bind/dictionary/term.ts";
+import { terms } from "../../src/advice/dictionary/index.ts";
+import { generalStatement, nested, type Term } from "../../src/advice/dictionary/term.ts";
 
 function mainWords({ words }: Term): readonly string[] {
   return words.replace(/\|.*/, "").split(" ").filter(Boolean);

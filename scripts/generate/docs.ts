@@ -1,6 +1,6 @@
 /** The pages that are made from commands, rules and facts, and the published schema of the IR. */
 import * as z from "zod/mini";
-import { Workspace } from "../../src/compiler/model/schema.ts";
+import { Workspace } from "../../src/ir/schema.ts";
 import { dictionaryPage } from "./dictionary.ts";
 import { powerCutsPage, powerCutsPath } from "./durability.ts";
 import { environmentsPage, environmentsPath } from "./environments.ts";
@@ -28,7 +28,7 @@ export async function generate(): Promise<Record<string, string>> {
     "docs/reference/requirements.md": await requirementsPage(),
     "docs/reference/rules.md": rulesPage(),
     "docs/troubleshoot/troubleshooting.md": troubleshootingPage(),
-    "src/compiler/catalog/checked.md": factsPage(),
+    "src/catalog/checked.md": factsPage(),
     "ir.schema.json": `${JSON.stringify(schema, null, 2)}\n`,
   };
 }

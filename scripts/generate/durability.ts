@@ -1,6 +1,6 @@
 /** Generates the table of stores in the page on power cuts. The rest of that page is written by hand. */
 import { readFileSync } from "node:fs";
-import { type Durability, durabilities } from "../../src/compiler/catalog/stores/durability.ts";
+import { type Durability, durabilities } from "../../src/catalog/stores/durability.ts";
 import { table } from "./pages.ts";
 
 export const powerCutsPath = "docs/operate/power-cuts.md";

@@ -1,8 +1,8 @@
-/** Generates src/compiler/catalog/checked.md: each fact that ages, with its source and the day of its last check. */
-import table from "../../src/compiler/catalog/images.json" with { type: "json" };
-import { agingSources } from "../../src/compiler/catalog/lines.ts";
-import tools from "../../src/compiler/catalog/tools.json" with { type: "json" };
-import { lines } from "../../src/compiler/catalog/version.ts";
+/** Generates src/catalog/checked.md: each fact that ages, with its source and the day of its last check. */
+import table from "../../src/catalog/images.json" with { type: "json" };
+import { agingSources } from "../../src/catalog/lines.ts";
+import tools from "../../src/catalog/tools.json" with { type: "json" };
+import { lines } from "../../src/catalog/version.ts";
 
 type Fact = Readonly<Record<"kind" | "name" | "value" | "source" | "checked", string>>;
 type Pins = Readonly<Record<string, { image: string; source: string; checked: string }>>;

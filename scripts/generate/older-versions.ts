@@ -1,11 +1,11 @@
 /** The tables of requirements.md that say how older versions of Milvus and its Helm chart differ from the guides. */
-import type { Feature, MilvusLine } from "../../src/compiler/catalog/lines.ts";
-import { firstWithCopies } from "../../src/compiler/catalog/milvus/groups.ts";
-import { line23 } from "../../src/compiler/catalog/versions/2.3.ts";
-import { line24 } from "../../src/compiler/catalog/versions/2.4.ts";
-import { line25 } from "../../src/compiler/catalog/versions/2.5.ts";
-import { line26 } from "../../src/compiler/catalog/versions/2.6.ts";
-import { line30 } from "../../src/compiler/catalog/versions/3.0.ts";
+import type { Feature, MilvusLine } from "../../src/catalog/lines.ts";
+import { firstWithCopies } from "../../src/catalog/milvus/groups.ts";
+import { line23 } from "../../src/catalog/versions/2.3.ts";
+import { line24 } from "../../src/catalog/versions/2.4.ts";
+import { line25 } from "../../src/catalog/versions/2.5.ts";
+import { line26 } from "../../src/catalog/versions/2.6.ts";
+import { line30 } from "../../src/catalog/versions/3.0.ts";
 import { table } from "./pages.ts";
 
 /** Takes the version from the catalog, so that the table follows the compiler. */

@@ -1,6 +1,6 @@
 /** What the catalog pins, for scripts/catalog-age.mjs. */
-import { milvusImage } from "../../src/compiler/catalog/images.ts";
-import { compareVersions, lines } from "../../src/compiler/catalog/version.ts";
+import { milvusImage } from "../../src/catalog/images.ts";
+import { compareVersions, lines } from "../../src/catalog/version.ts";
 import { facts } from "./facts.ts";
 
 /** The newest patch of each series, the oldest series first. */

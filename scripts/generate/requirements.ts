@@ -1,8 +1,8 @@
 /** Generates docs/reference/requirements.md: the minimum versions, what each target deploys, and older versions. */
 import milvusc from "../../package.json" with { type: "json" };
-import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
-import { isUndeployable, products } from "../../src/compiler/catalog/products.ts";
-import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { minimumVersions } from "../../src/catalog/minimum-versions.ts";
+import { isUndeployable, products } from "../../src/catalog/products.ts";
+import { stableVersion } from "../../src/catalog/version.ts";
 import { build } from "../../src/index.ts";
 import { oldestMinor } from "../../targets/k8s/target.ts";
 import { olderVersionsSections } from "./older-versions.ts";

@@ -1,8 +1,8 @@
 /** The pages that the site adds to docs/, or shows in another form. `npm run site` writes them, and Git has none. */
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, posix } from "node:path";
-import { pictureOf } from "../../src/compiler/graph/picture/picture.ts";
-import { pictureSvg } from "../../src/compiler/graph/picture/svg.ts";
+import { pictureOf } from "../../src/advice/diagram/picture/picture.ts";
+import { pictureSvg } from "../../src/advice/diagram/picture/svg.ts";
 import { compile } from "../../src/review/programs.ts";
 import redirects from "../../website/redirects.json" with { type: "json" };
 import { pagePaths, sitePath } from "../manual-layout.ts";

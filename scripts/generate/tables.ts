@@ -1,7 +1,7 @@
 /** The compact forms of the catalog's large tables. The compiler parses them only if a program needs them. */
 import { readFileSync } from "node:fs";
-import { keyTypes, units } from "../../src/compiler/catalog/configuration.ts";
-import { lines } from "../../src/compiler/catalog/version.ts";
+import { keyTypes, units } from "../../src/catalog/configuration.ts";
+import { lines } from "../../src/catalog/version.ts";
 import { readKeyTable } from "../key-table.mjs";
 import { effectsFile, listDifferences, parseEffectsTable } from "./chart/effects/table.ts";
 import { parseTable, tableFile } from "./chart/table.ts";
@@ -9,10 +9,10 @@ import { buildTrees } from "./chart/tree.ts";
 
 export function generate(): Record<string, string> {
   return {
-    "src/compiler/catalog/generated/configuration-table.ts": configurationTable(),
-    "src/compiler/catalog/generated/chart-table.ts": chartTable(),
-    "src/compiler/catalog/generated/effect-table.ts": effectTable(),
-    "src/compiler/catalog/generated/field-tables.ts": fieldTables(),
+    "src/catalog/generated/configuration-table.ts": configurationTable(),
+    "src/catalog/generated/chart-table.ts": chartTable(),
+    "src/catalog/generated/effect-table.ts": effectTable(),
+    "src/catalog/generated/field-tables.ts": fieldTables(),
   };
 }
 
@@ -59,7 +59,7 @@ function chartTable(): string {
   const trees = Object.entries(buildTrees(charts)).map(
     ([name, tree]) => `  "${name}": ${literal(JSON.stringify(tree))},`,
   );
-  return `/** charts/milvus-helm.txt as texts, made by \`npm run generate\`. */
+  return `/** scripts/data/chart-values.txt as texts, made by \`npm run generate\`. */
 // biome-ignore format: one line, as it is generated
 export const chartTable = ${literal(JSON.stringify(versions))};
 
@@ -81,7 +81,7 @@ function effectTable(): string {
     const own = differences.map(([, rows]) => rows.filter(([key]) => sectionOf(key) === name));
     return `  "${name}": ${literal(JSON.stringify(own.map(Object.fromEntries)))},`;
   });
-  return `/** charts/effects.txt as texts, made by \`npm run generate\`. The newest chart comes first. */
+  return `/** scripts/data/chart-effects.txt as texts, made by \`npm run generate\`. The newest chart comes first. */
 export const recordedCharts: readonly string[] = [${differences.map(([version]) => `"${version}"`).join(", ")}];
 
 // biome-ignore format: one line, as it is generated
@@ -97,7 +97,7 @@ ${tables.join("\n")}
 
 function fieldTables(): string {
   const tables = ["compose", "kubernetes", "operator"].map((name) => {
-    const table = readJson(`src/compiler/catalog/generated/${name}-fields.json`);
+    const table = readJson(`src/catalog/generated/${name}-fields.json`);
     return `// biome-ignore format: one line, as it is generated
 export const ${name}Table = ${literal(JSON.stringify(table))};
 `;

@@ -1,6 +1,6 @@
 /** Generates docs/troubleshoot/troubleshooting.md from the doctor's rules and signatures. `npm run generate` writes it. */
 
-import { type Signature, signatures } from "../../src/compiler/catalog/signatures.ts";
+import { type Signature, signatures } from "../../src/catalog/signatures.ts";
 import type { SystemRule } from "../../src/operate/doctor/rule.ts";
 import { systemRules } from "../../src/operate/doctor/rules/index.ts";
 import { explanationOf } from "../../src/review/codes.ts";
@@ -15,7 +15,7 @@ To look up a problem yourself, search this page for the exit code or the symptom
 On Compose, \`docker compose ps --all\` shows the exit codes, and \`docker compose logs SERVICE\` shows a service's log.
 
 The tests only reproduce some of these log messages. The others are known from public threads and source code, which
-\`src/compiler/catalog/signatures.ts\` in the repository lists.`;
+\`src/catalog/signatures.ts\` in the repository lists.`;
 
 const healing = "../operate/drain.md#heal-minio";
 const reboot = "../deploy/linux-server.md#start-milvus-after-a-reboot";

@@ -1,22 +1,22 @@
 /** Fits the starter of `init` into the Compose project of the folder, whose file then includes the emitted one. */
 
 import { nameSecretVariables } from "../../targets/compose/text.ts";
+import { readStamp } from "../../targets/shared/stamp.ts";
 import type { Host } from "../base/host/host.ts";
-import { readStamp } from "../compiler/emit/stamp.ts";
-import { takeName } from "../compiler/emit/target.ts";
-import { accessRole } from "../compiler/model/queries.ts";
-import type { Deployment } from "../compiler/model/schema.ts";
-import { isSplit } from "../compiler/model/service-names.ts";
-import { dataPlacesOf } from "../compiler/model/target-settings.ts";
-import { mainNames } from "../compiler/project/names.ts";
-import { entriesAt, get } from "../compiler/read/node.ts";
-import { projectOfFolder } from "../compiler/read/paths.ts";
-import { resolvedOf } from "../compiler/read/value.ts";
-import type { View } from "../compiler/read/view.ts";
-import { loadYaml } from "../compiler/read/yaml.ts";
+import { mainNames } from "../catalog/compose-files.ts";
+import { takeName } from "../compiler/target.ts";
+import { accessRole } from "../ir/queries.ts";
+import type { Deployment } from "../ir/schema.ts";
+import { isSplit } from "../ir/service-names.ts";
+import { dataPlacesOf } from "../ir/target-settings.ts";
 import { secretKeyOf } from "../operate/apply/secrets/store.ts";
-import { reader } from "../review/readers/compose/reader.ts";
 import { readFolder } from "../review/repository/files/folders.ts";
+import { entriesAt, get } from "../view/node.ts";
+import { projectOfFolder } from "../view/paths.ts";
+import { reader } from "../view/readers/compose/reader.ts";
+import { resolvedOf } from "../view/value.ts";
+import type { View } from "../view/view.ts";
+import { loadYaml } from "../view/yaml.ts";
 import { projectName } from "./project-name.ts";
 import type { ComposePlace } from "./starters.ts";
 

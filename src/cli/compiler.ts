@@ -3,8 +3,8 @@
 import { asksSomething, type Diagnostic, hasErrors } from "../base/diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../base/diagnostics/render/style.ts";
 import type { Host, Terminal } from "../base/host/host.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
 import { build, type CheckOptions, render } from "../index.ts";
+import type { Resolved } from "../ir/origins.ts";
 import type { TargetEntry } from "../review/changes/platform.ts";
 import { Sources } from "../review/repository/files/sources.ts";
 import { targetEntries } from "../review/targets.ts";

@@ -1,10 +1,10 @@
 /** Output of `--emit` for each phase. */
 import type { CstElement, CstNode, IToken } from "chevrotain";
 import type { SourceFile, Span } from "../base/text/source.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
-import type { Workspace } from "../compiler/model/schema.ts";
 import type { Document } from "../compiler/syntax/ast.ts";
 import { parseSyntax } from "../compiler/syntax/parse.ts";
+import type { Resolved } from "../ir/origins.ts";
+import type { Workspace } from "../ir/schema.ts";
 
 export const phases = ["tokens", "cst", "ast", "ir"] as const;
 export type Phase = (typeof phases)[number];

@@ -1,5 +1,5 @@
 /** The flags of `diff` and `import` that say what a hand-written file does not. */
-import type { Given } from "../compiler/read/view.ts";
+import type { Given } from "../view/view.ts";
 import type { Call, Option } from "./command.ts";
 import { versionOption } from "./compiler.ts";
 

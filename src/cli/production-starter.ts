@@ -1,9 +1,9 @@
 /** The starter programs of `milvusc init --as production`. Their comments follow the rule in starters.ts. */
 
-import { imageOf } from "../compiler/catalog/images.ts";
-import type { Mode } from "../compiler/catalog/lines.ts";
-import { replicatedQueueFor } from "../compiler/catalog/stores/woodpecker-log.ts";
-import { stableVersion } from "../compiler/catalog/version.ts";
+import { imageOf } from "../catalog/images.ts";
+import type { Mode } from "../catalog/lines.ts";
+import { replicatedQueueFor } from "../catalog/stores/woodpecker-log.ts";
+import { stableVersion } from "../catalog/version.ts";
 
 function roleLines(mode: Mode, target: string): string {
   const sizes =

@@ -1,11 +1,11 @@
 /** `--script FILE`: writes commands into a file, and tells a terminal about that in place of printing them. */
 
+import { produce } from "../../targets/shared/produce.ts";
 import { type Host, HostError, type Terminal } from "../base/host/host.ts";
 import { pathWord } from "../base/text/shell.ts";
-import { produce } from "../compiler/emit/produce.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
-import { isKubernetes } from "../compiler/model/queries.ts";
 import { version } from "../index.ts";
+import type { Resolved } from "../ir/origins.ts";
+import { isKubernetes } from "../ir/queries.ts";
 import { hashOfFiles } from "../operate/scripts/launch.ts";
 import { renderMoveScript, type ScriptedMove } from "../operate/scripts/launchers.ts";
 import { renderScript } from "../operate/scripts/switch/script.ts";

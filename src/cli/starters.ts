@@ -2,7 +2,7 @@
  * The starter programs of `milvusc init`, which run on a laptop as they are. Begin explanatory comments with a capital
  * letter: that is how a test tells them from commented-out statements.
  */
-import { stableVersion } from "../compiler/catalog/version.ts";
+import { stableVersion } from "../catalog/version.ts";
 import { productionStarter, siloBlock } from "./production-starter.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;

@@ -1,19 +1,14 @@
 /** Suggests values for an argument: all valid values, or examples if there are too many. */
 import { argumentTypes } from "../../grammar/arguments.ts";
 import type { Argument } from "../../grammar/entry.ts";
-import { type Product, safeMembers } from "../compiler/catalog/catalog.ts";
-import { autoscalingRoles } from "../compiler/catalog/milvus/roles.ts";
-import {
-  exposableEndpoints,
-  isUndeployable,
-  productOf,
-  products,
-} from "../compiler/catalog/products.ts";
-import { indexKinds } from "../compiler/catalog/sizing/indexes.ts";
-import { hasLogInObjects } from "../compiler/catalog/stores/woodpecker-log.ts";
-import { lines, stableVersion } from "../compiler/catalog/version.ts";
-import type { Deployment } from "../compiler/model/schema.ts";
+import { type Product, safeMembers } from "../catalog/catalog.ts";
+import { autoscalingRoles } from "../catalog/milvus/roles.ts";
+import { exposableEndpoints, isUndeployable, productOf, products } from "../catalog/products.ts";
+import { indexKinds } from "../catalog/sizing/indexes.ts";
+import { hasLogInObjects } from "../catalog/stores/woodpecker-log.ts";
+import { lines, stableVersion } from "../catalog/version.ts";
 import type * as ast from "../compiler/syntax/ast.ts";
+import type { Deployment } from "../ir/schema.ts";
 import { allCodes } from "../review/codes.ts";
 import type { Place } from "./place.ts";
 import type { Analysis } from "./program.ts";

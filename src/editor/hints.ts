@@ -2,8 +2,8 @@
 
 import { uniqueBy } from "../base/text/lists.ts";
 import { type Span, spanInFile, spanOf } from "../base/text/source.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
 import type * as ast from "../compiler/syntax/ast.ts";
+import type { Resolved } from "../ir/origins.ts";
 import { describeValues, resolvedAt } from "./hover.ts";
 import type { Analysis } from "./program.ts";
 import { clusterValues, componentValues, type NamedValue } from "./values.ts";

@@ -2,10 +2,10 @@
 
 import type { Edit } from "../base/diagnostics/diagnostic.ts";
 import { type SourceFile, type Span, spanInFile, spanOf } from "../base/text/source.ts";
+import { withoutGroup } from "../catalog/milvus/groups.ts";
 import { isName } from "../compiler/bind/evaluate.ts";
 import { type LoadedFile, load, visibleFiles } from "../compiler/bind/load.ts";
 import { namedFiles } from "../compiler/bind/named-files.ts";
-import { withoutGroup } from "../compiler/catalog/milvus/groups.ts";
 import type * as ast from "../compiler/syntax/ast.ts";
 import { resolvedAt } from "./hover.ts";
 import { type Place, placeAt } from "./place.ts";

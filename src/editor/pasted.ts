@@ -1,17 +1,17 @@
 /** What is shown beside a hand-written YAML file: its findings, its picture and the program that `import` writes. */
 
+import { pictureOf } from "../advice/diagram/picture/picture.ts";
+import { pictureSvg } from "../advice/diagram/picture/svg.ts";
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../base/text/source.ts";
-import { lineName, lineNamed, stableVersion } from "../compiler/catalog/version.ts";
-import { pictureOf } from "../compiler/graph/picture/picture.ts";
-import { pictureSvg } from "../compiler/graph/picture/svg.ts";
-import { get } from "../compiler/read/node.ts";
-import { readView } from "../compiler/read/read.ts";
-import { resolvedOf } from "../compiler/read/value.ts";
-import type { View } from "../compiler/read/view.ts";
+import { lineName, lineNamed, stableVersion } from "../catalog/version.ts";
 import { check, importDeployment, type OutputFile } from "../index.ts";
 import { decompile, resolveProgram } from "../review/import/decompile.ts";
 import { targetEntries } from "../review/targets.ts";
+import { get } from "../view/node.ts";
+import { readView } from "../view/read.ts";
+import { resolvedOf } from "../view/value.ts";
+import type { View } from "../view/view.ts";
 
 /** What a file may lack, named as the flags of `import`. */
 export type Facts = {

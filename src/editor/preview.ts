@@ -1,16 +1,16 @@
 /** What is shown beside a program: a summary and a picture of each cluster, and its files for one target. */
 
+import type { Theme } from "../advice/diagram/picture/colours.ts";
+import { pictureOf } from "../advice/diagram/picture/picture.ts";
+import { pictureSvg } from "../advice/diagram/picture/svg.ts";
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import { secretsOf } from "../base/diagnostics/secrets/known.ts";
 import { counted } from "../base/text/lists.ts";
 import { type Span, spanInFile } from "../base/text/source.ts";
-import type { Theme } from "../compiler/graph/picture/colours.ts";
-import { pictureOf } from "../compiler/graph/picture/picture.ts";
-import { pictureSvg } from "../compiler/graph/picture/svg.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
-import { deployedBy, isLoopback } from "../compiler/model/queries.ts";
 import { asProgram } from "../compiler/syntax/secrets.ts";
 import { build, type OutputFile } from "../index.ts";
+import type { Resolved } from "../ir/origins.ts";
+import { deployedBy, isLoopback } from "../ir/queries.ts";
 import { targetEntries } from "../review/targets.ts";
 import type { Analysis } from "./program.ts";
 

@@ -1,9 +1,9 @@
 /** A program in an editor: analyses it after each change, and answers questions about it. */
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import type { Load, SourceFile } from "../base/text/source.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
 import type { Document } from "../compiler/syntax/ast.ts";
 import { parseParts } from "../compiler/syntax/parse.ts";
+import type { Resolved } from "../ir/origins.ts";
 import { compile } from "../review/programs.ts";
 import { Parts } from "./parts.ts";
 

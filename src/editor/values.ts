@@ -2,31 +2,25 @@
 
 import { hideSecrets } from "../base/diagnostics/secrets/hide.ts";
 import { once } from "../base/text/once.ts";
-import { findKey } from "../compiler/catalog/configuration.ts";
-import { activeManagementSwitch } from "../compiler/catalog/keys/management.ts";
-import { groupKeys, withoutGroup } from "../compiler/catalog/milvus/groups.ts";
-import { hideSetting } from "../compiler/catalog/public-values.ts";
-import { valuesOf } from "../compiler/catalog/sizing/copies.ts";
-import { formatGib } from "../compiler/catalog/sizing/footprint.ts";
-import { type Load, loadOf } from "../compiler/catalog/sizing/load.ts";
-import { durabilityOf } from "../compiler/catalog/stores/durability.ts";
-import { lineOf } from "../compiler/catalog/version.ts";
+import { findKey } from "../catalog/configuration.ts";
+import { activeManagementSwitch } from "../catalog/keys/management.ts";
+import { groupKeys, withoutGroup } from "../catalog/milvus/groups.ts";
+import { hideSetting } from "../catalog/public-values.ts";
+import { valuesOf } from "../catalog/sizing/copies.ts";
+import { formatGib } from "../catalog/sizing/footprint.ts";
+import { type Load, loadOf } from "../catalog/sizing/load.ts";
+import { durabilityOf } from "../catalog/stores/durability.ts";
+import { lineOf } from "../catalog/version.ts";
 import {
   type ComponentValue,
   type IrPath,
   publicationPath,
   type Resolved,
   workloadPath,
-} from "../compiler/model/origins.ts";
-import { formatBytes, formatCpu, formatDuration } from "../compiler/model/quantity.ts";
-import { listAfter, workloadsOf } from "../compiler/model/queries.ts";
-import type {
-  Component,
-  Deployment,
-  Template,
-  TemplatePart,
-  Workload,
-} from "../compiler/model/schema.ts";
+} from "../ir/origins.ts";
+import { formatBytes, formatCpu, formatDuration } from "../ir/quantity.ts";
+import { listAfter, workloadsOf } from "../ir/queries.ts";
+import type { Component, Deployment, Template, TemplatePart, Workload } from "../ir/schema.ts";
 
 export interface NamedValue {
   /** Without the cluster: `querynode.memory`. */

@@ -1,11 +1,12 @@
 /** All diagnostic codes with their descriptions, for `explain`, `allow`, SARIF and completion. */
+
+import { programOf } from "../advice/rules/examples.ts";
+import { fileRules } from "../advice/rules/file-rules.ts";
+import { type ListedRule, rules } from "../advice/rules/index.ts";
+import { yamlOf } from "../advice/rules/yaml-examples.ts";
 import { withDataWarning } from "../base/diagnostics/data-warnings.ts";
 import type { Severity } from "../base/diagnostics/diagnostic.ts";
-import { programOf } from "../compiler/rules/examples.ts";
-import { fileRules } from "../compiler/rules/file-rules.ts";
-import { type ListedRule, rules } from "../compiler/rules/index.ts";
-import type { Description, Environment, FileRule } from "../compiler/rules/rule.ts";
-import { yamlOf } from "../compiler/rules/yaml-examples.ts";
+import type { Description, Environment, FileRule } from "../compiler/passes/rule.ts";
 import { afterRules, beforeRules, type Group, programCodes } from "./program-codes.ts";
 
 export interface Code {

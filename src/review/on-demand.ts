@@ -2,9 +2,9 @@
 
 import { argumentOf, type Body, entriesOf, textArgument } from "../compiler/bind/bound.ts";
 import type { BoundProgram, CheckMerged, ResolvePlan } from "../compiler/compile.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
-import { hasOwnSettings } from "../compiler/model/own-values.ts";
 import { hasOwnParts } from "../compiler/resolve/own-values.ts";
+import type { Resolved } from "../ir/origins.ts";
+import { hasOwnSettings } from "../ir/own-values.ts";
 import type { OwnLintPlan } from "./merged/findings.ts";
 import { programCodes } from "./program-codes.ts";
 import { targetEntries } from "./targets.ts";
@@ -39,8 +39,8 @@ function allowsOtherCode(body: Body): boolean {
 
 async function loadReaders(): Promise<Pick<Parts, "readKeys" | "readValues">> {
   return {
-    readKeys: (await import("../compiler/read/config-keys.ts")).readYamlKeys,
-    readValues: (await import("../compiler/read/own-values.ts")).readOwnValues,
+    readKeys: (await import("../view/config-keys.ts")).readYamlKeys,
+    readValues: (await import("../view/own-values.ts")).readOwnValues,
   };
 }
 

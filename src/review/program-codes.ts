@@ -1,16 +1,16 @@
 /** The codes that every run needs, by phase. codes.ts adds the rules for YAML files, which take time to load. */
 
+import { sharedCodes } from "../../targets/shared/kubernetes/codes.ts";
+import { partialEffectCodes } from "../../targets/shared/kubernetes/effects/codes.ts";
+import { reachCodes } from "../../targets/shared/reach/codes.ts";
+import { rules } from "../advice/rules/index.ts";
 import type { CodeTable } from "../base/diagnostics/define.ts";
 import { bindCodes } from "../compiler/bind/diagnostics.ts";
-import { irCodes } from "../compiler/compat/diagnostics.ts";
-import { sharedCodes } from "../compiler/emit/kubernetes/codes.ts";
-import { partialEffectCodes } from "../compiler/emit/kubernetes/effects/codes.ts";
-import { ownValueCodes, passwordFileCodes } from "../compiler/emit/own-values/codes.ts";
-import { reachCodes } from "../compiler/emit/reach/codes.ts";
-import { readCodes } from "../compiler/read/diagnostics.ts";
-import { rules } from "../compiler/rules/index.ts";
-import { ruleCodes } from "../compiler/rules/run.ts";
+import { ruleCodes } from "../compiler/passes/run.ts";
+import { ownValueCodes, passwordFileCodes } from "../compiler/resolve/own-value-codes.ts";
 import { syntaxCodes } from "../compiler/syntax/diagnostics.ts";
+import { irCodes } from "../ir/ir-files.ts";
+import { readCodes } from "../view/diagnostics.ts";
 import {
   changeCodes,
   includeCodes,

@@ -4,6 +4,7 @@
  */
 
 import { loadComposeLimits } from "../../targets/index.ts";
+import { rules } from "../advice/rules/index.ts";
 import type { Load, SourceFile } from "../base/text/source.ts";
 import type { ReadText } from "../compiler/bind/loader.ts";
 import { loaderOf } from "../compiler/bind/loader.ts";
@@ -15,15 +16,10 @@ import {
   type Resolution,
   resolve,
 } from "../compiler/compile.ts";
-import type { Target } from "../compiler/emit/target.ts";
-import type { Resolved } from "../compiler/model/origins.ts";
-import type { Deployment } from "../compiler/model/schema.ts";
-import {
-  chooseTargets,
-  type TargetChoice,
-  type TargetRequest,
-} from "../compiler/model/target-choice.ts";
-import { rules } from "../compiler/rules/index.ts";
+import type { Target } from "../compiler/target.ts";
+import type { Resolved } from "../ir/origins.ts";
+import type { Deployment } from "../ir/schema.ts";
+import { chooseTargets, type TargetChoice, type TargetRequest } from "../ir/target-choice.ts";
 import { comparisonCodes } from "./changes/diagnostics.ts";
 import type { TargetEntry } from "./changes/platform.ts";
 import { allParts, loadMergedCheck, partsFor } from "./on-demand.ts";

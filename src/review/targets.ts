@@ -5,21 +5,21 @@ import type { ImportEntry } from "./import/importer.ts";
 const entries: Readonly<Record<TargetName, ImportEntry>> = {
   compose: {
     ...emitters.compose,
-    reader: async () => (await import("./readers/compose/reader.ts")).reader,
+    reader: async () => (await import("../view/readers/compose/reader.ts")).reader,
     importer: async () => (await import("./importers/compose/importer.ts")).importer,
   },
   k8s: {
     ...emitters.k8s,
-    reader: async () => (await import("./readers/k8s/reader.ts")).reader,
+    reader: async () => (await import("../view/readers/k8s/reader.ts")).reader,
   },
   helm: {
     ...emitters.helm,
-    reader: async () => (await import("./readers/helm/reader.ts")).reader,
+    reader: async () => (await import("../view/readers/helm/reader.ts")).reader,
     importer: async () => (await import("./importers/helm/importer.ts")).importer,
   },
   operator: {
     ...emitters.operator,
-    reader: async () => (await import("./readers/operator/reader.ts")).reader,
+    reader: async () => (await import("../view/readers/operator/reader.ts")).reader,
     importer: async () => (await import("./importers/operator/importer.ts")).importer,
   },
 };

@@ -4,28 +4,22 @@
  * other networks, the load balancer stands in for it.
  */
 
-import { takeName } from "../../src/compiler/emit/target.ts";
+import { takeName } from "../../src/compiler/target.ts";
 import {
   accessRole,
   componentsByName,
   isBalanced,
   isMilvus,
   publishedEndpoint,
-} from "../../src/compiler/model/queries.ts";
-import { isReplicator, replicatorOf } from "../../src/compiler/model/replication.ts";
-import type {
-  Component,
-  Deployment,
-  Endpoint,
-  Network,
-  Publication,
-} from "../../src/compiler/model/schema.ts";
+} from "../../src/ir/queries.ts";
+import { isReplicator, replicatorOf } from "../../src/ir/replication.ts";
+import type { Component, Deployment, Endpoint, Network, Publication } from "../../src/ir/schema.ts";
 import {
   type DockerNetwork,
   dockerEgressOf,
   dockerNetworksOf,
   isForeignNetwork,
-} from "../../src/compiler/model/target-settings.ts";
+} from "../../src/ir/target-settings.ts";
 import { dockerHost, isDockerName } from "./names.ts";
 
 /** A network that is shared with applications, by a `join` or `network` setting of `target compose`. */

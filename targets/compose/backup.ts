@@ -1,19 +1,15 @@
 import { shellWord, toolText } from "../../src/base/text/shell.ts";
-import type { Artifact } from "../../src/compiler/emit/artifact.ts";
-import { restoreLines } from "../../src/compiler/emit/drill.ts";
-import {
-  type Archive,
-  folderBackupScript,
-  type Stage,
-} from "../../src/compiler/emit/scripts/backup/folder.ts";
-import { finalStopSeconds } from "../../src/compiler/emit/steps.ts";
-import { isMilvus, storeComponents } from "../../src/compiler/model/queries.ts";
-import { deletionVariable, manual } from "../../src/compiler/model/schedule.ts";
-import type { Component, Deployment, Site, Variable } from "../../src/compiler/model/schema.ts";
-import { defaultName, serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
-import { profilesOf } from "../../src/compiler/model/service-profiles.ts";
-import { contextOf, dataPlacesOf } from "../../src/compiler/model/target-settings.ts";
-import { startOrder } from "../../src/compiler/rules/order/stages.ts";
+import type { Artifact } from "../../src/compiler/artifact.ts";
+import { startOrder } from "../../src/compiler/passes/order/stages.ts";
+import { isMilvus, storeComponents } from "../../src/ir/queries.ts";
+import { deletionVariable, manual } from "../../src/ir/schedule.ts";
+import type { Component, Deployment, Site, Variable } from "../../src/ir/schema.ts";
+import { defaultName, serviceNames, serviceOf } from "../../src/ir/service-names.ts";
+import { profilesOf } from "../../src/ir/service-profiles.ts";
+import { contextOf, dataPlacesOf } from "../../src/ir/target-settings.ts";
+import { restoreLines } from "../shared/drill.ts";
+import { type Archive, folderBackupScript, type Stage } from "../shared/scripts/backup/folder.ts";
+import { finalStopSeconds } from "../shared/steps.ts";
 import type { Layout } from "./layout.ts";
 import { longestStop, stopSecondsOf } from "./shared.ts";
 import { recordPlaces } from "./volume.ts";

@@ -1,15 +1,15 @@
 /** HAProxy, a load balancer for published ports. It finds replicas through Docker's DNS and checks their health. */
 
 import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
-import { nonEmpty } from "../../src/compiler/emit/artifact.ts";
-import { seldomCheck, startIntervalOf } from "../../src/compiler/emit/quick-start.ts";
-import { takeName } from "../../src/compiler/emit/target.ts";
-import { renderTemplate } from "../../src/compiler/emit/template.ts";
-import { wgetCheck } from "../../src/compiler/model/hosts.ts";
-import type { Check, Component } from "../../src/compiler/model/schema.ts";
-import { serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
-import { mayStartWithout, profilesOf } from "../../src/compiler/model/service-profiles.ts";
-import { hasQuickStart, restartOf } from "../../src/compiler/model/target-settings.ts";
+import { nonEmpty } from "../../src/compiler/artifact.ts";
+import { takeName } from "../../src/compiler/target.ts";
+import { wgetCheck } from "../../src/ir/hosts.ts";
+import type { Check, Component } from "../../src/ir/schema.ts";
+import { serviceNames, serviceOf } from "../../src/ir/service-names.ts";
+import { mayStartWithout, profilesOf } from "../../src/ir/service-profiles.ts";
+import { hasQuickStart, restartOf } from "../../src/ir/target-settings.ts";
+import { seldomCheck, startIntervalOf } from "../shared/quick-start.ts";
+import { renderTemplate } from "../shared/template.ts";
 import type { Served } from "./attachment.ts";
 import { list, logging, privileges, profileList, waitFor, writtenLabels } from "./container.ts";
 import type { Layout } from "./layout.ts";

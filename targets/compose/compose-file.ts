@@ -1,7 +1,7 @@
 /** Builds the Compose file. */
-import { type Artifact, nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import type { Component, Deployment, Job } from "../../src/compiler/model/schema.ts";
-import { projectOf } from "../../src/compiler/model/target-settings.ts";
+import { type Artifact, nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import type { Component, Deployment, Job } from "../../src/ir/schema.ts";
+import { projectOf } from "../../src/ir/target-settings.ts";
 import { balancer } from "./balancer.ts";
 import { withDataCheck } from "./data-check.ts";
 import type { Layout } from "./layout.ts";

@@ -1,15 +1,9 @@
 /** Fields that all kinds of services have: resources, privileges, labels, logging and health checks. */
-import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { startIntervalOf } from "../../src/compiler/emit/quick-start.ts";
-import { formatDuration } from "../../src/compiler/model/quantity.ts";
-import type {
-  Check,
-  Component,
-  Deployment,
-  Health,
-  Requirements,
-} from "../../src/compiler/model/schema.ts";
-import { dockerLabelsOf } from "../../src/compiler/model/target-settings.ts";
+import { noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { formatDuration } from "../../src/ir/quantity.ts";
+import type { Check, Component, Deployment, Health, Requirements } from "../../src/ir/schema.ts";
+import { dockerLabelsOf } from "../../src/ir/target-settings.ts";
+import { startIntervalOf } from "../shared/quick-start.ts";
 import { literal } from "./text.ts";
 
 /** In Compose, `k`, `m` and `g` are powers of 1024. Sizes that do not divide evenly are written in bytes. */

@@ -7,17 +7,17 @@
 
 import { contentHash } from "../../src/base/text/hash.ts";
 import { once } from "../../src/base/text/once.ts";
-import { type Artifact, Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
+import { type Artifact, Noted, noted, type Yaml } from "../../src/compiler/artifact.ts";
 import {
   checkPrefix,
   checkVariables,
   dataCheckModeOf,
   isChecked,
-} from "../../src/compiler/model/data-check.ts";
-import { storedValues } from "../../src/compiler/model/data-line.ts";
-import type { Component, Variable } from "../../src/compiler/model/schema.ts";
-import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
+} from "../../src/ir/data-check.ts";
+import { storedValues } from "../../src/ir/data-line.ts";
+import type { Component, Variable } from "../../src/ir/schema.ts";
+import { selinuxOf } from "../../src/ir/target-settings.ts";
+import { checkScript } from "../shared/data-check/script.ts";
 import { printRun } from "./backup.ts";
 import { list, privileges } from "./container.ts";
 import type { Layout } from "./layout.ts";

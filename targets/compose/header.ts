@@ -1,18 +1,18 @@
 /** The header of compose.yaml, and the steps that are too long for it. */
 
 import { toolText } from "../../src/base/text/shell.ts";
-import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
-import type { Artifact, Yaml } from "../../src/compiler/emit/artifact.ts";
+import { minimumVersions } from "../../src/catalog/minimum-versions.ts";
+import type { Artifact, Yaml } from "../../src/compiler/artifact.ts";
+import type { Form } from "../../src/compiler/target.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
+import { contextOf, hasQuickStart } from "../../src/ir/target-settings.ts";
 import {
   allowedLines,
   contextLines,
   noticeLines,
   placeOfSteps,
   startLine,
-} from "../../src/compiler/emit/header.ts";
-import type { Form } from "../../src/compiler/emit/target.ts";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { contextOf, hasQuickStart } from "../../src/compiler/model/target-settings.ts";
+} from "../shared/header.ts";
 import { backupLines } from "./backup.ts";
 import type { Layout } from "./layout.ts";
 import {

@@ -9,16 +9,10 @@ import {
   isMilvus,
   partsOf,
   templateParts,
-} from "../../src/compiler/model/queries.ts";
-import type {
-  Component,
-  Data,
-  Deployment,
-  Template,
-  TemplatePart,
-} from "../../src/compiler/model/schema.ts";
-import { defaultNames, hostNameOf, serviceOf } from "../../src/compiler/model/service-names.ts";
-import { projectOf } from "../../src/compiler/model/target-settings.ts";
+} from "../../src/ir/queries.ts";
+import type { Component, Data, Deployment, Template, TemplatePart } from "../../src/ir/schema.ts";
+import { defaultNames, hostNameOf, serviceOf } from "../../src/ir/service-names.ts";
+import { projectOf } from "../../src/ir/target-settings.ts";
 import { type Attachments, isOnForeignNetwork } from "./attachment.ts";
 import { ownHost } from "./names.ts";
 

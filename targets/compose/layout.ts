@@ -1,12 +1,12 @@
 /** Values that all services of a deployment need, computed once. */
 
-import { withQuickStart } from "../../src/compiler/emit/quick-start.ts";
-import type { Form } from "../../src/compiler/emit/target.ts";
-import { type CheckScriptForm, checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
-import { componentsByName } from "../../src/compiler/model/queries.ts";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { serviceOf } from "../../src/compiler/model/service-names.ts";
-import { dockerAliasesOf } from "../../src/compiler/model/target-settings.ts";
+import type { Form } from "../../src/compiler/target.ts";
+import { type CheckScriptForm, checkScriptFormOf } from "../../src/ir/data-check.ts";
+import { componentsByName } from "../../src/ir/queries.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
+import { serviceOf } from "../../src/ir/service-names.ts";
+import { dockerAliasesOf } from "../../src/ir/target-settings.ts";
+import { withQuickStart } from "../shared/quick-start.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { nameHosts } from "./hosts.ts";
 import { nameSecretVariables, type TextContext } from "./text.ts";

@@ -5,10 +5,10 @@
  * `extends` can't carry `configs`, so the alert rules and the dashboard go into a third file, which is included.
  */
 
-import { type Artifact, noted, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
-import { takeName } from "../../src/compiler/emit/target.ts";
-import { printYaml, unwrap } from "../../src/compiler/emit/yaml.ts";
-import { checkServicesName, monitorConfigsName } from "../../src/compiler/model/service-names.ts";
+import { type Artifact, noted, type Yaml, yamlFile } from "../../src/compiler/artifact.ts";
+import { takeName } from "../../src/compiler/target.ts";
+import { checkServicesName, monitorConfigsName } from "../../src/ir/service-names.ts";
+import { printYaml, unwrap } from "../shared/yaml.ts";
 import type { Fields, Service } from "./shared.ts";
 
 /** The most lines of a script that stays where it is used. */

@@ -1,7 +1,7 @@
 /** The user's own files in a container: those of `mount`, and secret files that need a label for SELinux. */
-import type { Yaml } from "../../src/compiler/emit/artifact.ts";
-import type { Component, Deployment, Mount } from "../../src/compiler/model/schema.ts";
-import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
+import type { Yaml } from "../../src/compiler/artifact.ts";
+import type { Component, Deployment, Mount } from "../../src/ir/schema.ts";
+import { selinuxOf } from "../../src/ir/target-settings.ts";
 import { literal, secretFileSource } from "./text.ts";
 
 /** The path on the machine. A secret is in ./secrets, as for certificates. Undefined if there is only a ConfigMap. */

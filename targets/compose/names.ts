@@ -1,15 +1,15 @@
 /** Names in the Compose file, derived from names in the IR. */
 
 import { once } from "../../src/base/text/once.ts";
-import { takeName } from "../../src/compiler/emit/target.ts";
-import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
+import { takeName } from "../../src/compiler/target.ts";
+import type { Component, Deployment } from "../../src/ir/schema.ts";
 import {
   containerLabel,
   hostNameOf,
   isSplit,
   serviceLabel,
   serviceNames,
-} from "../../src/compiler/model/service-names.ts";
+} from "../../src/ir/service-names.ts";
 
 /** Host names of all members in the notation of MinIO: `minio-{0...3}`. */
 export function ellipsisName(component: Component, deployment: Deployment): string {

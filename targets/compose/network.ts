@@ -1,13 +1,8 @@
 /** Top-level networks, per-service networks and published ports. */
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import {
-  accessRole,
-  isBalanced,
-  isMilvus,
-  publishedEndpoint,
-} from "../../src/compiler/model/queries.ts";
-import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
-import { hostNameOf, isSplit, serviceOf } from "../../src/compiler/model/service-names.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { accessRole, isBalanced, isMilvus, publishedEndpoint } from "../../src/ir/queries.ts";
+import type { Component, Deployment, Publication } from "../../src/ir/schema.ts";
+import { hostNameOf, isSplit, serviceOf } from "../../src/ir/service-names.ts";
 import { type Attachments, dialsDockerHost } from "./attachment.ts";
 import { projectAlias } from "./hosts.ts";
 import type { Layout } from "./layout.ts";

@@ -1,31 +1,21 @@
 /** What a user does after a build: set variables, start, connect. */
 
+import { printIgnoring, untrackingCaveat } from "../../src/base/text/gitignore.ts";
 import { pathWord, toolText } from "../../src/base/text/shell.ts";
-import { printRandomValues } from "../../src/compiler/emit/random-values.ts";
-import {
-  admissionAdvice,
-  clientsText,
-  loginText,
-  outboundText,
-} from "../../src/compiler/emit/reach/lines.ts";
-import { composeUp, printAction, stepsPath } from "../../src/compiler/emit/steps.ts";
-import type { Written } from "../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import {
-  accessRole,
-  isBalanced,
-  isMilvus,
-  publishedEndpoint,
-} from "../../src/compiler/model/queries.ts";
-import { entrancesTo, type ReachTable } from "../../src/compiler/model/reach.ts";
-import { manual } from "../../src/compiler/model/schedule.ts";
-import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
-import { serviceOf } from "../../src/compiler/model/service-names.ts";
-import { profilesOf } from "../../src/compiler/model/service-profiles.ts";
-import { contextOf } from "../../src/compiler/model/target-settings.ts";
-import { envFileOf, isSetIn } from "../../src/compiler/project/env-files.ts";
-import { printIgnoring, untrackingCaveat } from "../../src/compiler/project/gitignore.ts";
-import { fileOptions, mainNames } from "../../src/compiler/project/names.ts";
+import { fileOptions, mainNames } from "../../src/catalog/compose-files.ts";
+import type { Written } from "../../src/compiler/target.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
+import { accessRole, isBalanced, isMilvus, publishedEndpoint } from "../../src/ir/queries.ts";
+import { entrancesTo, type ReachTable } from "../../src/ir/reach.ts";
+import { manual } from "../../src/ir/schedule.ts";
+import type { Component, Deployment, Publication } from "../../src/ir/schema.ts";
+import { serviceOf } from "../../src/ir/service-names.ts";
+import { profilesOf } from "../../src/ir/service-profiles.ts";
+import { contextOf } from "../../src/ir/target-settings.ts";
+import { envFileOf, isSetIn } from "../../src/view/project/env-files.ts";
+import { printRandomValues } from "../shared/random-values.ts";
+import { admissionAdvice, clientsText, loginText, outboundText } from "../shared/reach/lines.ts";
+import { composeUp, printAction, stepsPath } from "../shared/steps.ts";
 import { sharedName } from "./hosts.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";

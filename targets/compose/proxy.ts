@@ -2,10 +2,10 @@
  * Docker gives every container the HTTP proxy of its client's settings, and Podman that of the shell. A proxy cannot
  * reach the containers, so each service names what it reaches directly.
  */
-import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { keepsDefaultExceptions, privateRanges } from "../../src/compiler/model/http-proxy.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
-import { defaultNames, hostNameOf } from "../../src/compiler/model/service-names.ts";
+import { noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { keepsDefaultExceptions, privateRanges } from "../../src/ir/http-proxy.ts";
+import type { Component } from "../../src/ir/schema.ts";
+import { defaultNames, hostNameOf } from "../../src/ir/service-names.ts";
 import type { Layout } from "./layout.ts";
 
 /** Go reads `NO_PROXY` first, and curl `no_proxy`. A component's own list replaces both. */

@@ -1,9 +1,9 @@
 /** Who reaches what on Compose. Docker filters nothing inside a network, and an internal network has no way out. */
 
-import { callersOf, hostPortTable } from "../../src/compiler/catalog/listeners.ts";
-import { unknownServices } from "../../src/compiler/catalog/outbound.ts";
-import type { IrPath } from "../../src/compiler/model/origins.ts";
-import { allowedConnections } from "../../src/compiler/model/queries.ts";
+import { callersOf, hostPortTable } from "../../src/catalog/listeners.ts";
+import { unknownServices } from "../../src/catalog/outbound.ts";
+import type { IrPath } from "../../src/ir/origins.ts";
+import { allowedConnections } from "../../src/ir/queries.ts";
 import {
   anybody,
   type DeployedNetwork,
@@ -15,7 +15,7 @@ import {
   type ReachTable,
   tcp,
   withConsoleRows,
-} from "../../src/compiler/model/reach.ts";
+} from "../../src/ir/reach.ts";
 import type { Layout } from "./layout.ts";
 
 export function reachOf(layout: Layout, project?: MergedProject): ReachTable {

@@ -1,8 +1,8 @@
 /** The setting `selinux`: a label for every bind mount, without which SELinux denies the container access. */
-import { Noted, noted, plain, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { unwrap } from "../../src/compiler/emit/yaml.ts";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { selinuxOf } from "../../src/compiler/model/target-settings.ts";
+import { Noted, noted, plain, type Yaml } from "../../src/compiler/artifact.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
+import { selinuxOf } from "../../src/ir/target-settings.ts";
+import { unwrap } from "../shared/yaml.ts";
 import type { Service } from "./shared.ts";
 
 interface LongMount {

@@ -1,11 +1,10 @@
 /** Builds the Compose services for components, jobs and one-off helpers. */
 
 import { contentHash } from "../../src/base/text/hash.ts";
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { settingsText } from "../../src/compiler/emit/settings-file.ts";
-import { isChecked, isCheckedStore } from "../../src/compiler/model/data-check.ts";
-import { formatDuration } from "../../src/compiler/model/quantity.ts";
-import { isMilvus, storeComponents } from "../../src/compiler/model/queries.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { isChecked, isCheckedStore } from "../../src/ir/data-check.ts";
+import { formatDuration } from "../../src/ir/quantity.ts";
+import { isMilvus, storeComponents } from "../../src/ir/queries.ts";
 import type {
   Component,
   Job,
@@ -13,7 +12,7 @@ import type {
   StartDependency,
   Template,
   Variable,
-} from "../../src/compiler/model/schema.ts";
+} from "../../src/ir/schema.ts";
 import {
   containerLabel,
   containerNameOf,
@@ -23,9 +22,10 @@ import {
   serviceLabel,
   serviceNames,
   serviceOf,
-} from "../../src/compiler/model/service-names.ts";
-import { mayStartWithout, profilesOf } from "../../src/compiler/model/service-profiles.ts";
-import { restartOf } from "../../src/compiler/model/target-settings.ts";
+} from "../../src/ir/service-names.ts";
+import { mayStartWithout, profilesOf } from "../../src/ir/service-profiles.ts";
+import { restartOf } from "../../src/ir/target-settings.ts";
+import { settingsText } from "../shared/settings-file.ts";
 import { isOnForeignNetwork } from "./attachment.ts";
 import { backupVariables } from "./backup.ts";
 import {

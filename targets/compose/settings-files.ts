@@ -2,10 +2,10 @@
  * Settings files are inline `configs`, which podman-compose ignores without a word. So Milvus and HAProxy also get
  * theirs in a variable, and write it if it is missing. The monitors, whose images we cannot write to, refuse to start.
  */
-import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { nestSettings } from "../../src/compiler/emit/settings-file.ts";
-import { printYaml } from "../../src/compiler/emit/yaml.ts";
-import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
+import { noted, type Yaml } from "../../src/compiler/artifact.ts";
+import type { Component, Deployment } from "../../src/ir/schema.ts";
+import { nestSettings } from "../shared/settings-file.ts";
+import { printYaml } from "../shared/yaml.ts";
 import { configName, variableName } from "./names.ts";
 import { literal } from "./text.ts";
 
@@ -48,7 +48,7 @@ export function definingVariable({ path, text }: SharedText): [string, Yaml] {
 
 const reason = "# podman-compose ignores `configs`, so the file is also in a variable.";
 
-/** The words before Milvus' command, not yet escaped. read/additions.ts knows them by the fourth. */
+/** The words before Milvus' command, not yet escaped. additions.ts knows them by the fourth. */
 export function writingWords(file: SharedText | undefined): readonly string[] {
   if (file === undefined) return [];
   const { path } = file;

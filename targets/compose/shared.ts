@@ -1,9 +1,9 @@
 /** Moves common fields of services into a YAML anchor, which the services merge. */
 
 import { once } from "../../src/base/text/once.ts";
-import { Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { printYaml, unwrap } from "../../src/compiler/emit/yaml.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
+import { Noted, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import type { Component } from "../../src/ir/schema.ts";
+import { printYaml, unwrap } from "../shared/yaml.ts";
 
 /** Fields of a service or of its environment, without undefined values. */
 export type Fields = ReadonlyMap<string, Yaml>;

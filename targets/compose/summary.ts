@@ -1,6 +1,6 @@
 /** The target's name and diagnostics. Kept separate, so that they are available without loading the target. */
 import { defineCodes, message } from "../../src/base/diagnostics/define.ts";
-import type { TargetSummary } from "../../src/compiler/emit/target.ts";
+import type { TargetSummary } from "../../src/compiler/target.ts";
 
 /** The other messages get "on Compose" in front of them if the cluster file names no target. */
 export const namingCompose = {

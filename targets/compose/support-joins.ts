@@ -1,8 +1,8 @@
 /** Reports components that cannot join a shared network, or that need to and have not. */
 
 import { advising, toWrite } from "../../src/base/diagnostics/advice.ts";
-import type { Limits } from "../../src/compiler/emit/support.ts";
-import { accessRole, isMilvus } from "../../src/compiler/model/queries.ts";
+import { accessRole, isMilvus } from "../../src/ir/queries.ts";
+import type { Limits } from "../shared/support.ts";
 import { rolesOutside } from "./attachment.ts";
 import type { Layout } from "./layout.ts";
 import type { summary } from "./summary.ts";

@@ -1,6 +1,6 @@
 /** Reports names of services, containers, profiles and volumes, and aliases, that Compose cannot use. */
-import type { Limits } from "../../src/compiler/emit/support.ts";
-import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
+
+import type { Component, Deployment } from "../../src/ir/schema.ts";
 import {
   containerNameOf,
   defaultNames,
@@ -9,8 +9,8 @@ import {
   type NameSetting,
   nameSettingsOf,
   serviceNames,
-} from "../../src/compiler/model/service-names.ts";
-import { profileSettingsOf } from "../../src/compiler/model/service-profiles.ts";
+} from "../../src/ir/service-names.ts";
+import { profileSettingsOf } from "../../src/ir/service-profiles.ts";
 import {
   dataPlacesOf,
   dataSettingsOf,
@@ -20,8 +20,9 @@ import {
   settingsNamed,
   wordFor,
   wordsOf,
-} from "../../src/compiler/model/target-settings.ts";
-import { lacksDevice, volumeOptionsOf } from "../../src/compiler/model/volume-options.ts";
+} from "../../src/ir/target-settings.ts";
+import { lacksDevice, volumeOptionsOf } from "../../src/ir/volume-options.ts";
+import type { Limits } from "../shared/support.ts";
 import type { Layout } from "./layout.ts";
 import { dataCheckName, isDockerName, ownName } from "./names.ts";
 import type { summary } from "./summary.ts";

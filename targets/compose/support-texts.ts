@@ -1,6 +1,7 @@
 /** Reports texts that Compose would read as variables, or cut at a brace. */
-import { environmentUses, type Limits } from "../../src/compiler/emit/support.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+
+import type { Resolved } from "../../src/ir/origins.ts";
+import { environmentUses, type Limits } from "../shared/support.ts";
 import { partsInSettings } from "./hosts.ts";
 import type { summary } from "./summary.ts";
 import { isValidDefault } from "./text.ts";

@@ -2,16 +2,10 @@
 
 import { advising, toWrite } from "../../src/base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
-import { checkReach } from "../../src/compiler/emit/reach/check.ts";
-import { createLimits, type Limits } from "../../src/compiler/emit/support.ts";
-import type { Target } from "../../src/compiler/emit/target.ts";
-import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
-import {
-  type ComponentValue,
-  publicationPath,
-  type Resolved,
-} from "../../src/compiler/model/origins.ts";
-import { formatCpu } from "../../src/compiler/model/quantity.ts";
+import type { Target } from "../../src/compiler/target.ts";
+import { checkScriptFormOf } from "../../src/ir/data-check.ts";
+import { type ComponentValue, publicationPath, type Resolved } from "../../src/ir/origins.ts";
+import { formatCpu } from "../../src/ir/quantity.ts";
 import {
   accessRole,
   allowedConnections,
@@ -20,15 +14,17 @@ import {
   isKubernetes,
   isLoopback,
   isMilvus,
-} from "../../src/compiler/model/queries.ts";
-import { manual } from "../../src/compiler/model/schedule.ts";
-import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
+} from "../../src/ir/queries.ts";
+import { manual } from "../../src/ir/schedule.ts";
+import type { Component, Deployment } from "../../src/ir/schema.ts";
 import {
   dataPlacesOf,
   dataSettingsOf,
   dockerLabelsOf,
   dockerNetworksOf,
-} from "../../src/compiler/model/target-settings.ts";
+} from "../../src/ir/target-settings.ts";
+import { checkReach } from "../shared/reach/check.ts";
+import { createLimits, type Limits } from "../shared/support.ts";
 import { anyAddress } from "./attachment.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";

@@ -1,15 +1,15 @@
 /** Docker Compose: writes compose.yaml, and the scripts and .env.example that go with it. */
 
-import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
-import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import type { Target } from "../../src/compiler/emit/target.ts";
-import { renderTemplate } from "../../src/compiler/emit/template.ts";
-import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { formatAmount } from "../../src/compiler/model/quantity.ts";
-import { isMilvus } from "../../src/compiler/model/queries.ts";
-import type { StartDependency } from "../../src/compiler/model/schema.ts";
-import { sizeOf } from "../../src/compiler/model/size.ts";
+import { type Artifact, yamlFile } from "../../src/compiler/artifact.ts";
+import type { Target } from "../../src/compiler/target.ts";
+import { checkScriptFormOf } from "../../src/ir/data-check.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
+import { formatAmount } from "../../src/ir/quantity.ts";
+import { isMilvus } from "../../src/ir/queries.ts";
+import type { StartDependency } from "../../src/ir/schema.ts";
+import { sizeOf } from "../../src/ir/size.ts";
+import { standbyScript } from "../shared/standby/script.ts";
+import { renderTemplate } from "../shared/template.ts";
 import { attach } from "./attachment.ts";
 import { backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";

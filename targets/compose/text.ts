@@ -1,25 +1,25 @@
 /** Renders IR templates for Compose: inserts host names, escapes `$`, and refers to secrets in `.env` or files. */
 
 import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
-import { nonEmpty, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { repeatedText, takeName } from "../../src/compiler/emit/target.ts";
-import { loginHints } from "../../src/compiler/model/login-hints.ts";
-import { clientLogin, partsOf, templateParts } from "../../src/compiler/model/queries.ts";
+import { nonEmpty, type Yaml } from "../../src/compiler/artifact.ts";
+import { repeatedText, takeName } from "../../src/compiler/target.ts";
+import { loginHints } from "../../src/ir/login-hints.ts";
+import { clientLogin, partsOf, templateParts } from "../../src/ir/queries.ts";
 import type {
   Component,
   Deployment,
   Publication,
   Template,
   TemplatePart,
-} from "../../src/compiler/model/schema.ts";
-import { defaultName, hostNameOf, nameSettingsOf } from "../../src/compiler/model/service-names.ts";
+} from "../../src/ir/schema.ts";
+import { defaultName, hostNameOf, nameSettingsOf } from "../../src/ir/service-names.ts";
 import {
   dataSettingsOf,
   dockerNetworksOf,
   type Place,
   projectOf,
-} from "../../src/compiler/model/target-settings.ts";
-import { volumeOptionsOf } from "../../src/compiler/model/volume-options.ts";
+} from "../../src/ir/target-settings.ts";
+import { volumeOptionsOf } from "../../src/ir/volume-options.ts";
 import { type Hosts, partsInSettings } from "./hosts.ts";
 import { ellipsisName, variableName } from "./names.ts";
 

@@ -1,8 +1,8 @@
 /** Data volumes: named volumes by default, or the folders and volumes given in `data` settings. */
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { dataCheckModeOf, isChecked } from "../../src/compiler/model/data-check.ts";
-import { isLogFolder, isMilvus } from "../../src/compiler/model/queries.ts";
-import type { Component, Template } from "../../src/compiler/model/schema.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { dataCheckModeOf, isChecked } from "../../src/ir/data-check.ts";
+import { isLogFolder, isMilvus } from "../../src/ir/queries.ts";
+import type { Component, Template } from "../../src/ir/schema.ts";
 import {
   type DataPlace,
   type DataSource,
@@ -10,8 +10,8 @@ import {
   dataPlacesOf,
   dataSettingsOf,
   within,
-} from "../../src/compiler/model/target-settings.ts";
-import { type VolumeOptions, volumeOptionsOf } from "../../src/compiler/model/volume-options.ts";
+} from "../../src/ir/target-settings.ts";
+import { type VolumeOptions, volumeOptionsOf } from "../../src/ir/volume-options.ts";
 import type { Layout } from "./layout.ts";
 import { dataCheckName, ownName } from "./names.ts";
 import { literal, renderPlace } from "./text.ts";
@@ -113,7 +113,7 @@ export function isAnonymous(component: Component): boolean {
 
 /**
  * The words before Milvus' command, not yet escaped. The replicas of a service have the same variables, so each adds
- * its host name to the folder for log files. read/additions.ts knows these words by the fourth.
+ * its host name to the folder for log files. additions.ts knows these words by the fourth.
  */
 export function logFolderWords(component: Component, { deployment }: Layout): readonly string[] {
   const name = component.variables.find((one) => isLogFolder(one, deployment))?.name;

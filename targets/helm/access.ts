@@ -1,20 +1,16 @@
 /** The chart's Service and Ingress for clients. */
 
-import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { serviceMetadata } from "../../src/compiler/emit/charts/access.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import type { Labels } from "../../src/compiler/emit/kubernetes/layout.ts";
-import {
-  ingressAnnotations,
-  ingressTls,
-  nginx,
-} from "../../src/compiler/emit/kubernetes/routes.ts";
-import type { PlannedService } from "../../src/compiler/emit/kubernetes/services.ts";
-import { metadataOf } from "../../src/compiler/emit/kubernetes/settings.ts";
-import type { ProgramValues } from "../../src/compiler/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
-import type { OwnSwitches } from "../../src/compiler/emit/reach/own-switches.ts";
-import { valueAt } from "../../src/compiler/model/value-keys.ts";
+import { noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { valueAt } from "../../src/ir/value-keys.ts";
+import { serviceMetadata } from "../shared/charts/access.ts";
+import type { Installation } from "../shared/charts/installation.ts";
+import type { Labels } from "../shared/kubernetes/layout.ts";
+import { ingressAnnotations, ingressTls, nginx } from "../shared/kubernetes/routes.ts";
+import type { PlannedService } from "../shared/kubernetes/services.ts";
+import { metadataOf } from "../shared/kubernetes/settings.ts";
+import type { ProgramValues } from "../shared/own-values/leaves.ts";
+import { ownValuesIn } from "../shared/own-values/merge.ts";
+import type { OwnSwitches } from "../shared/reach/own-switches.ts";
 
 export function access(layout: Installation): Yaml {
   const {

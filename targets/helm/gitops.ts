@@ -1,6 +1,6 @@
 /** With `gitops`: the files beside the values with which Argo CD or Flux installs the folder as it is. */
 
-import { chartRepository } from "../../src/compiler/catalog/charts/index.ts";
+import { chartRepository } from "../../src/catalog/charts/index.ts";
 import {
   type Artifact,
   nonEmpty,
@@ -8,26 +8,16 @@ import {
   plain,
   type Yaml,
   yamlFile,
-} from "../../src/compiler/emit/artifact.ts";
-import {
-  type Installation,
-  slotsOf,
-  subchartName,
-} from "../../src/compiler/emit/charts/installation.ts";
-import { jobPlacement } from "../../src/compiler/emit/charts/pulsar.ts";
-import { pulsarJobs } from "../../src/compiler/emit/charts/slots.ts";
-import {
-  keptAnnotations,
-  replacedWhenChanged,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
-import {
-  isBuiltInNamespace,
-  passwordsSecretOf,
-} from "../../src/compiler/emit/kubernetes/requirements.ts";
-import { minReadySecondsOf } from "../../src/compiler/emit/kubernetes/scaling.ts";
-import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/compiler/model/gitops.ts";
-import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
-import { splitRegistry } from "../../src/compiler/model/registry.ts";
+} from "../../src/compiler/artifact.ts";
+import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/ir/gitops.ts";
+import { hasChartDefaults } from "../../src/ir/own-values.ts";
+import { splitRegistry } from "../../src/ir/registry.ts";
+import { type Installation, slotsOf, subchartName } from "../shared/charts/installation.ts";
+import { jobPlacement } from "../shared/charts/pulsar.ts";
+import { pulsarJobs } from "../shared/charts/slots.ts";
+import { keptAnnotations, replacedWhenChanged } from "../shared/kubernetes/objects.ts";
+import { isBuiltInNamespace, passwordsSecretOf } from "../shared/kubernetes/requirements.ts";
+import { minReadySecondsOf } from "../shared/kubernetes/scaling.ts";
 import { patchesOf, valuesFile } from "./header.ts";
 import { streamingSection } from "./names.ts";
 import { withRepeatedLogin } from "./stores.ts";

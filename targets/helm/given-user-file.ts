@@ -1,14 +1,14 @@
 /** Helm cannot merge a text. While the file of `passwords` has user.yaml, `config` reaches Milvus as variables. */
 
 import { uniqueBy } from "../../src/base/text/lists.ts";
-import { settingVariable } from "../../src/compiler/catalog/charts/stated-settings.ts";
-import { plain } from "../../src/compiler/emit/artifact.ts";
-import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
-import { environment } from "../../src/compiler/emit/charts/workload.ts";
-import type { Leaf } from "../../src/compiler/emit/own-values/leaves.ts";
-import { isGiven } from "../../src/compiler/emit/own-values/merge.ts";
-import { omissionsOf } from "../../src/compiler/model/own-values.ts";
-import { isSamePath } from "../../src/compiler/model/value-keys.ts";
+import { settingVariable } from "../../src/catalog/charts/stated-settings.ts";
+import { plain } from "../../src/compiler/artifact.ts";
+import { omissionsOf } from "../../src/ir/own-values.ts";
+import { isSamePath } from "../../src/ir/value-keys.ts";
+import { type Installation, slotsOf } from "../shared/charts/installation.ts";
+import { environment } from "../shared/charts/workload.ts";
+import type { Leaf } from "../shared/own-values/leaves.ts";
+import { isGiven } from "../shared/own-values/merge.ts";
 
 /** A key of user.yaml, or the variables that stand in for it. A variable overrides the files of Milvus. */
 export function reachingMilvus(key: Leaf, layout: Installation): readonly Leaf[] {

@@ -1,12 +1,8 @@
 /** `replicaResourceGroups`: the chart runs all query nodes and all streaming nodes once for each group. */
-import { groupsKey, inChartOrder } from "../../src/compiler/catalog/charts/groups.ts";
-import type { Chart } from "../../src/compiler/catalog/charts/index.ts";
-import { groupedRoles, splitSlots } from "../../src/compiler/emit/charts/groups.ts";
-import {
-  type Installation,
-  type Placed,
-  slotsOf,
-} from "../../src/compiler/emit/charts/installation.ts";
+import { groupsKey, inChartOrder } from "../../src/catalog/charts/groups.ts";
+import type { Chart } from "../../src/catalog/charts/index.ts";
+import { groupedRoles, splitSlots } from "../shared/charts/groups.ts";
+import { type Installation, type Placed, slotsOf } from "../shared/charts/installation.ts";
 
 /** Whether each group has both roles, and no such node is outside of the groups. */
 export function hasWholeGroups(slots: readonly Placed[]): boolean {

@@ -1,25 +1,19 @@
 /** The header of values.yaml, and the commands that install it. `milvusc apply` runs the same ones. */
 
 import { shellWord } from "../../src/base/text/shell.ts";
-import { chartName, chartRepository } from "../../src/compiler/catalog/charts/index.ts";
-import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
-import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
-import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
-import {
-  describeStartScript,
-  startScriptSteps,
-} from "../../src/compiler/emit/charts/start-script.ts";
-import { kubernetesHeader } from "../../src/compiler/emit/kubernetes/header.ts";
-import {
-  namespaceSteps,
-  passwordsSecretOf,
-} from "../../src/compiler/emit/kubernetes/requirements.ts";
-import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
-import { applyFile, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
-import type { Form } from "../../src/compiler/emit/target.ts";
-import { drainFields, drainSeconds, graceFields } from "../../src/compiler/model/chart-patches.ts";
-import { gitOpsNames, gitOpsOf } from "../../src/compiler/model/gitops.ts";
-import { passwordsOf } from "../../src/compiler/model/own-values.ts";
+import { chartName, chartRepository } from "../../src/catalog/charts/index.ts";
+import type { Form } from "../../src/compiler/target.ts";
+import { drainFields, drainSeconds, graceFields } from "../../src/ir/chart-patches.ts";
+import { gitOpsNames, gitOpsOf } from "../../src/ir/gitops.ts";
+import { passwordsOf } from "../../src/ir/own-values.ts";
+import { deploymentOf } from "../shared/charts/groups.ts";
+import { claimSteps, nameLines } from "../shared/charts/header.ts";
+import { type Installation, slotsOf } from "../shared/charts/installation.ts";
+import { describeStartScript, startScriptSteps } from "../shared/charts/start-script.ts";
+import { kubernetesHeader } from "../shared/kubernetes/header.ts";
+import { namespaceSteps, passwordsSecretOf } from "../shared/kubernetes/requirements.ts";
+import { passwordLines, passwordSteps } from "../shared/own-values/passwords.ts";
+import { applyFile, type InstallStep, printAction } from "../shared/steps.ts";
 import { withRepeatedLogin } from "./stores.ts";
 
 export const valuesFile = "values.yaml";

@@ -2,12 +2,12 @@
  * The values that a statement brings along, and for which the language has no word of its own. An own value may replace
  * them, so an import can say what runs, where `omit` could only say what does not.
  */
-import { isKnownChart } from "../../src/compiler/catalog/charts/index.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import { pulsarSections } from "../../src/compiler/emit/charts/slots.ts";
-import type { Leaf } from "../../src/compiler/emit/own-values/leaves.ts";
-import { omissionsOf } from "../../src/compiler/model/own-values.ts";
-import { isSamePath, type KeyPath } from "../../src/compiler/model/value-keys.ts";
+import { isKnownChart } from "../../src/catalog/charts/index.ts";
+import { omissionsOf } from "../../src/ir/own-values.ts";
+import { isSamePath, type KeyPath } from "../../src/ir/value-keys.ts";
+import type { Installation } from "../shared/charts/installation.ts";
+import { pulsarSections } from "../shared/charts/slots.ts";
+import type { Leaf } from "../shared/own-values/leaves.ts";
 import { consoleSection, extraSections } from "./names.ts";
 
 /** The name of a ServiceAccount that the chart creates (templates/_helpers.tpl). */

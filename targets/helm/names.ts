@@ -1,6 +1,7 @@
 /** Names in the chart: sections of the values, objects and labels. */
 
-import type { Chart } from "../../src/compiler/catalog/charts/index.ts";
+import type { Chart } from "../../src/catalog/charts/index.ts";
+import type { Component } from "../../src/ir/schema.ts";
 import {
   isPulsar,
   type PulsarSection,
@@ -8,8 +9,7 @@ import {
   pulsarSections,
   roleFields,
   roleSection,
-} from "../../src/compiler/emit/charts/slots.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
+} from "../shared/charts/slots.ts";
 
 /** Sections of Milvus roles, switched on by `enabled` or `streaming.enabled`. */
 export const roleSections: readonly string[] = Object.keys(roleFields).map(roleSection);

@@ -1,9 +1,13 @@
 /** The values of the chart as leaves, for `values`, `defaults chart` and `omit`. */
-import { locatesData } from "../../src/compiler/catalog/charts/data-values.ts";
-import { isKnownChart } from "../../src/compiler/catalog/charts/index.ts";
-import { settingId } from "../../src/compiler/catalog/charts/stated-settings.ts";
-import type { Yaml } from "../../src/compiler/emit/artifact.ts";
-import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import { locatesData } from "../../src/catalog/charts/data-values.ts";
+import { isKnownChart } from "../../src/catalog/charts/index.ts";
+import { settingId } from "../../src/catalog/charts/stated-settings.ts";
+import type { Yaml } from "../../src/compiler/artifact.ts";
+import { userFilePath } from "../../src/ir/own-values.ts";
+import { dependencyOf } from "../../src/ir/queries.ts";
+import type { OwnValues } from "../../src/ir/schema.ts";
+import { isSamePath, valueAt, valueEntries } from "../../src/ir/value-keys.ts";
+import { type Installation, slotsOf } from "../shared/charts/installation.ts";
 import {
   assumedIf,
   isSameValue,
@@ -13,19 +17,15 @@ import {
   type ProgramValues,
   textOfLeaf,
   variablesIn,
-} from "../../src/compiler/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
+} from "../shared/own-values/leaves.ts";
+import { ownValuesIn } from "../shared/own-values/merge.ts";
 import {
   imageLeaf,
   roleLeaf,
   type Subject,
   statedFor,
   storeLeaf,
-} from "../../src/compiler/emit/own-values/opinions.ts";
-import { userFilePath } from "../../src/compiler/model/own-values.ts";
-import { dependencyOf } from "../../src/compiler/model/queries.ts";
-import type { OwnValues } from "../../src/compiler/model/schema.ts";
-import { isSamePath, valueAt, valueEntries } from "../../src/compiler/model/value-keys.ts";
+} from "../shared/own-values/opinions.ts";
 import { reachingMilvus } from "./given-user-file.ts";
 import { withImplication } from "./implied.ts";
 import { imageOwner } from "./milvus.ts";

@@ -3,9 +3,9 @@
  * both, but Kustomize does not, and so neither Argo CD nor Flux could install the folder of `gitops`.
  */
 
-import type { Entry, Path } from "../../src/compiler/emit/charts/entries.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import { gitOpsOf } from "../../src/compiler/model/gitops.ts";
+import { gitOpsOf } from "../../src/ir/gitops.ts";
+import type { Entry, Path } from "../shared/charts/entries.ts";
+import type { Installation } from "../shared/charts/installation.ts";
 import { consoleSection, roleSections } from "./names.ts";
 
 /** Returns the entries without each label or annotation that its objects also get from a wider map. */

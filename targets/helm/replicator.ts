@@ -1,12 +1,12 @@
 /** The chart's Deployment for cdc, which takes no variables (templates/cdc-deployment.yaml @5.0.19). */
 
 import { compareText } from "../../src/base/text/lists.ts";
-import { correctionOf } from "../../src/compiler/catalog/milvus/corrections.ts";
-import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
-import type { Limits } from "../../src/compiler/emit/support.ts";
-import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
-import { isReplicator, replicatorOf } from "../../src/compiler/model/replication.ts";
-import type { Configuration } from "../../src/compiler/model/schema.ts";
+import { correctionOf } from "../../src/catalog/milvus/corrections.ts";
+import { hasChartDefaults } from "../../src/ir/own-values.ts";
+import { isReplicator, replicatorOf } from "../../src/ir/replication.ts";
+import type { Configuration } from "../../src/ir/schema.ts";
+import { type Installation, slotsOf } from "../shared/charts/installation.ts";
+import type { Limits } from "../shared/support.ts";
 import type { summary } from "./summary.ts";
 
 const keepAliveKey = "grpc.client.keepAliveTimeout";

@@ -1,8 +1,8 @@
 /** The target's name and diagnostics. Kept separate, so that they are available without loading the target. */
 
 import { defineCodes, message } from "../../src/base/diagnostics/define.ts";
-import { subchartMessages } from "../../src/compiler/emit/charts/messages.ts";
-import type { TargetSummary } from "../../src/compiler/emit/target.ts";
+import type { TargetSummary } from "../../src/compiler/target.ts";
+import { subchartMessages } from "../shared/charts/messages.ts";
 
 const codes = defineCodes({
   "unsupported-by-helm": {

@@ -1,49 +1,38 @@
 /** Helm: values for the official chart, and objects that the chart does not support. */
 
 import { once } from "../../src/base/text/once.ts";
-import { leavesReplicas } from "../../src/compiler/catalog/charts/index.ts";
-import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { leavesReplicas } from "../../src/catalog/charts/index.ts";
+import { type Artifact, yamlFile } from "../../src/compiler/artifact.ts";
+import type { Form, Target } from "../../src/compiler/target.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
+import { hasOwnSettings } from "../../src/ir/own-values.ts";
 import {
   accessObjects,
   clientServiceName,
   exposedServices,
   insideName,
-} from "../../src/compiler/emit/charts/access.ts";
-import { contentsOf } from "../../src/compiler/emit/charts/header.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import {
-  installedNetwork,
-  monitoring,
-  networkPolicies,
-} from "../../src/compiler/emit/charts/network.ts";
-import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
-import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
-import { startScriptFiles } from "../../src/compiler/emit/charts/start-script.ts";
-import {
-  byHandLines,
-  certificateLines,
-  type Setup,
-} from "../../src/compiler/emit/kubernetes/header.ts";
-import {
-  kubernetesSteps,
-  prerequisiteLines,
-} from "../../src/compiler/emit/kubernetes/next-steps.ts";
+} from "../shared/charts/access.ts";
+import { contentsOf } from "../shared/charts/header.ts";
+import type { Installation } from "../shared/charts/installation.ts";
+import { installedNetwork, monitoring, networkPolicies } from "../shared/charts/network.ts";
+import { autoscalers, budgets } from "../shared/charts/scaling.ts";
+import { installationQuota, installationSize } from "../shared/charts/size.ts";
+import { startScriptFiles } from "../shared/charts/start-script.ts";
+import { byHandLines, certificateLines, type Setup } from "../shared/kubernetes/header.ts";
+import { kubernetesSteps, prerequisiteLines } from "../shared/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
-import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
-import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
-import { releaseWaits } from "../../src/compiler/emit/kubernetes/waiting.ts";
-import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
-import { ownValuesIn, splitValues } from "../../src/compiler/emit/own-values/merge.ts";
-import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
-import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import { applyFile, printAction } from "../../src/compiler/emit/steps.ts";
-import type { Form, Target } from "../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
+} from "../shared/kubernetes/objects.ts";
+import { checkServicePorts } from "../shared/kubernetes/services.ts";
+import { checkShared } from "../shared/kubernetes/support.ts";
+import { releaseWaits } from "../shared/kubernetes/waiting.ts";
+import { checkOwnValues } from "../shared/own-values/check.ts";
+import { ownValuesIn, splitValues } from "../shared/own-values/merge.ts";
+import { restoreScript } from "../shared/scripts/backup/restore-job.ts";
+import { standbyScript } from "../shared/standby/script.ts";
+import { applyFile, printAction } from "../shared/steps.ts";
 import { chartService, ownSwitches, redirection } from "./access.ts";
 import { gitOpsFiles } from "./gitops.ts";
 import { leftOut, listSteps, objectsFile, retryLines, valuesFile, valuesHeader } from "./header.ts";

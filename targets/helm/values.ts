@@ -1,20 +1,16 @@
 /** Assembles values.yaml in reading order: `enabled` flags, then Milvus, then dependencies. */
 
 import { once } from "../../src/base/text/once.ts";
-import { Noted, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { type Entry, entriesOf, valuesOf } from "../../src/compiler/emit/charts/entries.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import {
-  accountMetadata,
-  metadataEntries,
-  storePaths,
-} from "../../src/compiler/emit/charts/metadata.ts";
-import { logClaim } from "../../src/compiler/emit/kubernetes/log-files.ts";
-import { keptAnnotations } from "../../src/compiler/emit/kubernetes/objects.ts";
-import { mergedValues } from "../../src/compiler/emit/own-values/merge.ts";
-import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
-import { dependencyOf } from "../../src/compiler/model/queries.ts";
-import { isValueMap } from "../../src/compiler/model/value-keys.ts";
+import { Noted, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { hasOwnSettings } from "../../src/ir/own-values.ts";
+import { dependencyOf } from "../../src/ir/queries.ts";
+import { isValueMap } from "../../src/ir/value-keys.ts";
+import { type Entry, entriesOf, valuesOf } from "../shared/charts/entries.ts";
+import type { Installation } from "../shared/charts/installation.ts";
+import { accountMetadata, metadataEntries, storePaths } from "../shared/charts/metadata.ts";
+import { logClaim } from "../shared/kubernetes/log-files.ts";
+import { keptAnnotations } from "../shared/kubernetes/objects.ts";
+import { mergedValues } from "../shared/own-values/merge.ts";
 import { access } from "./access.ts";
 import { externals } from "./external.ts";
 import { milvus, rolePaths } from "./milvus.ts";

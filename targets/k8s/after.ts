@@ -2,10 +2,11 @@
  * Enforces `after` through DNS: the name of a headless Service resolves only while it has a ready pod. So no network
  * policy opens a port for the wait. The only port of some roles is the one that accepts management requests.
  */
-import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import { type KubernetesObject, object } from "../../src/compiler/emit/kubernetes/objects.ts";
-import { takeName } from "../../src/compiler/emit/target.ts";
-import type { Component, StartDependency } from "../../src/compiler/model/schema.ts";
+
+import { takeName } from "../../src/compiler/target.ts";
+import type { Component, StartDependency } from "../../src/ir/schema.ts";
+import type { Layout } from "../shared/kubernetes/layout.ts";
+import { type KubernetesObject, object } from "../shared/kubernetes/objects.ts";
 import { labelsOf, selector } from "./names.ts";
 
 /** It has no `${…}`, which Flux would replace. */

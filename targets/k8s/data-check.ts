@@ -1,22 +1,18 @@
 /** The data check on Kubernetes: its script and its record are ConfigMaps. */
-import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { afreshName, checkScript } from "../../src/compiler/emit/data-check/script.ts";
-import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import {
-  type KubernetesObject,
-  keptAnnotations,
-  object,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
-import { literal } from "../../src/compiler/emit/kubernetes/text.ts";
+import { noted, type Yaml } from "../../src/compiler/artifact.ts";
 import {
   checkPrefix,
   checkVariables,
   dataCheckModeOf,
   isChecked,
   storeParts,
-} from "../../src/compiler/model/data-check.ts";
-import { hasOwnData, storedData } from "../../src/compiler/model/data-line.ts";
-import type { Component, Deployment, Variable } from "../../src/compiler/model/schema.ts";
+} from "../../src/ir/data-check.ts";
+import { hasOwnData, storedData } from "../../src/ir/data-line.ts";
+import type { Component, Deployment, Variable } from "../../src/ir/schema.ts";
+import { afreshName, checkScript } from "../shared/data-check/script.ts";
+import type { Layout } from "../shared/kubernetes/layout.ts";
+import { type KubernetesObject, keptAnnotations, object } from "../shared/kubernetes/objects.ts";
+import { literal } from "../shared/kubernetes/text.ts";
 
 const recordName = "data-check";
 const scriptName = "data-check-script";

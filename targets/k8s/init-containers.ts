@@ -1,10 +1,10 @@
 /** Init containers: they wait for dependencies. */
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import { container } from "../../src/compiler/emit/kubernetes/pod.ts";
-import { renderTexts } from "../../src/compiler/emit/kubernetes/text.ts";
-import type { NamedFolder } from "../../src/compiler/emit/kubernetes/volumes.ts";
-import type { Component, Endpoint, Job, StartDependency } from "../../src/compiler/model/schema.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import type { Component, Endpoint, Job, StartDependency } from "../../src/ir/schema.ts";
+import type { Layout } from "../shared/kubernetes/layout.ts";
+import { container } from "../shared/kubernetes/pod.ts";
+import { renderTexts } from "../shared/kubernetes/text.ts";
+import type { NamedFolder } from "../shared/kubernetes/volumes.ts";
 import { listAwaitedNames, waitForNames } from "./after.ts";
 import { ownerOf, partRenderer } from "./names.ts";
 

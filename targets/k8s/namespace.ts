@@ -1,21 +1,10 @@
 /** The namespace: who else may run in it, and what we may therefore do to it. */
 
 import { pathWord, toolText } from "../../src/base/text/shell.ts";
-import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import {
-  type KubernetesObject,
-  keptAnnotations,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
-import {
-  isBuiltInNamespace,
-  namespaceSteps,
-} from "../../src/compiler/emit/kubernetes/requirements.ts";
-import {
-  applyFile,
-  applyFolder,
-  type InstallStep,
-  printAction,
-} from "../../src/compiler/emit/steps.ts";
+import type { Layout } from "../shared/kubernetes/layout.ts";
+import { type KubernetesObject, keptAnnotations } from "../shared/kubernetes/objects.ts";
+import { isBuiltInNamespace, namespaceSteps } from "../shared/kubernetes/requirements.ts";
+import { applyFile, applyFolder, type InstallStep, printAction } from "../shared/steps.ts";
 
 /** The program says that nothing else runs in the namespace. */
 export function isDedicated({ options }: Layout): boolean {

@@ -2,21 +2,21 @@
 
 import { compareText } from "../../src/base/text/lists.ts";
 import { once } from "../../src/base/text/once.ts";
-import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import { type KubernetesObject, object } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { takeName } from "../../src/compiler/target.ts";
+import { neededRow, own, type Reach, type ReachTable } from "../../src/ir/reach.ts";
+import type { Component } from "../../src/ir/schema.ts";
+import type { Layout } from "../shared/kubernetes/layout.ts";
+import { type KubernetesObject, object } from "../shared/kubernetes/objects.ts";
 import {
   dnsEgress,
   egressRules,
   ingressRules,
   policyRows,
   policySpec,
-} from "../../src/compiler/emit/kubernetes/policy.ts";
-import { kubernetesReach } from "../../src/compiler/emit/reach/kubernetes.ts";
-import type { PodSet } from "../../src/compiler/emit/reach/pods.ts";
-import { takeName } from "../../src/compiler/emit/target.ts";
-import { neededRow, own, type Reach, type ReachTable } from "../../src/compiler/model/reach.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
+} from "../shared/kubernetes/policy.ts";
+import { kubernetesReach } from "../shared/reach/kubernetes.ts";
+import type { PodSet } from "../shared/reach/pods.ts";
 import { labelsOf, ownerOf, selector } from "./names.ts";
 import { isDedicated, isShared } from "./namespace.ts";
 

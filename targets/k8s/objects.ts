@@ -1,33 +1,29 @@
 /** All objects, in the order in which they must be applied. */
 
 import { once } from "../../src/base/text/once.ts";
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
-import { monitoringObjects } from "../../src/compiler/emit/kubernetes/monitoring.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { gitOpsOf } from "../../src/ir/gitops.ts";
+import { isMilvus } from "../../src/ir/queries.ts";
+import type { Component, Job } from "../../src/ir/schema.ts";
+import type { Layout } from "../shared/kubernetes/layout.ts";
+import { logClaimObjects } from "../shared/kubernetes/log-files.ts";
+import { monitoringObjects } from "../shared/kubernetes/monitoring.ts";
 import {
   type KubernetesObject,
   object,
   replacedWhenChanged,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
+} from "../shared/kubernetes/objects.ts";
 import {
   exemptionAnnotations,
   exemptions,
   fullPoolStrategy,
   progressDeadline,
-} from "../../src/compiler/emit/kubernetes/pod.ts";
-import {
-  autoscaler,
-  disruptionBudget,
-  minReadySecondsOf,
-} from "../../src/compiler/emit/kubernetes/scaling.ts";
-import { cronJob, serviceAccount } from "../../src/compiler/emit/kubernetes/scheduled.ts";
-import { configMapName, isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
-import { nestSettings } from "../../src/compiler/emit/settings-file.ts";
-import { printYaml } from "../../src/compiler/emit/yaml.ts";
-import { gitOpsOf } from "../../src/compiler/model/gitops.ts";
-import { isMilvus } from "../../src/compiler/model/queries.ts";
-import type { Component, Job } from "../../src/compiler/model/schema.ts";
+} from "../shared/kubernetes/pod.ts";
+import { autoscaler, disruptionBudget, minReadySecondsOf } from "../shared/kubernetes/scaling.ts";
+import { cronJob, serviceAccount } from "../shared/kubernetes/scheduled.ts";
+import { configMapName, isStateful } from "../shared/kubernetes/volumes.ts";
+import { nestSettings } from "../shared/settings-file.ts";
+import { printYaml } from "../shared/yaml.ts";
 import { dataCheckObjects } from "./data-check.ts";
 import { firstOrdinal, headlessName, labelsOf, ownerOf, partRenderer, selector } from "./names.ts";
 import { networkPolicies } from "./network.ts";

@@ -2,34 +2,26 @@
 
 import { uniqueBy } from "../../src/base/text/lists.ts";
 import { once } from "../../src/base/text/once.ts";
-import type { Yaml } from "../../src/compiler/emit/artifact.ts";
-import {
-  type Layout,
-  restEndpoint,
-  routedEndpoints,
-} from "../../src/compiler/emit/kubernetes/layout.ts";
-import {
-  type KubernetesObject,
-  object,
-  truncateName,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
+import type { Yaml } from "../../src/compiler/artifact.ts";
+import { templateParts } from "../../src/ir/queries.ts";
+import type { Component, Deployment, Template } from "../../src/ir/schema.ts";
+import { type Layout, restEndpoint, routedEndpoints } from "../shared/kubernetes/layout.ts";
+import { type KubernetesObject, object, truncateName } from "../shared/kubernetes/objects.ts";
 import {
   backendTlsPolicies,
   gatewayRoute,
   ingressObject,
   type Route,
   serviceAnnotations,
-} from "../../src/compiler/emit/kubernetes/routes.ts";
+} from "../shared/kubernetes/routes.ts";
 import {
   ownAliases,
   type PlannedService,
   publishedPorts,
   type ServicePort,
   servicePorts,
-} from "../../src/compiler/emit/kubernetes/services.ts";
-import { isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
-import { templateParts } from "../../src/compiler/model/queries.ts";
-import type { Component, Deployment, Template } from "../../src/compiler/model/schema.ts";
+} from "../shared/kubernetes/services.ts";
+import { isStateful } from "../shared/kubernetes/volumes.ts";
 import { readyServices } from "./after.ts";
 import { waitedEndpoints } from "./init-containers.ts";
 import { headlessName, labelsOf, selector } from "./names.ts";

@@ -1,6 +1,6 @@
 /** The target's name and diagnostics. Kept separate, so that they are available without loading the target. */
 import { defineCodes, message } from "../../src/base/diagnostics/define.ts";
-import type { TargetSummary } from "../../src/compiler/emit/target.ts";
+import type { TargetSummary } from "../../src/compiler/target.ts";
 
 const codes = defineCodes({
   "unsupported-by-k8s": {

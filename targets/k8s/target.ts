@@ -2,33 +2,30 @@
 
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import { once } from "../../src/base/text/once.ts";
-import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/artifact.ts";
+import type { Form, Target } from "../../src/compiler/target.ts";
+import { type Resolved, waitPath } from "../../src/ir/origins.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
 import {
   byHandLines,
   certificateLines,
   kubernetesHeader,
   type Setup,
-} from "../../src/compiler/emit/kubernetes/header.ts";
-import { type Layout, layOut, publicationsOf } from "../../src/compiler/emit/kubernetes/layout.ts";
-import {
-  kubernetesSteps,
-  prerequisiteLines,
-} from "../../src/compiler/emit/kubernetes/next-steps.ts";
+} from "../shared/kubernetes/header.ts";
+import { type Layout, layOut, publicationsOf } from "../shared/kubernetes/layout.ts";
+import { kubernetesSteps, prerequisiteLines } from "../shared/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
-import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
-import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
-import { isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
-import { manifestPods, quotaLines } from "../../src/compiler/emit/quota.ts";
-import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
-import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import { createLimits } from "../../src/compiler/emit/support.ts";
-import type { Form, Target } from "../../src/compiler/emit/target.ts";
-import { type Resolved, waitPath } from "../../src/compiler/model/origins.ts";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
+} from "../shared/kubernetes/objects.ts";
+import { checkServicePorts } from "../shared/kubernetes/services.ts";
+import { checkShared } from "../shared/kubernetes/support.ts";
+import { isStateful } from "../shared/kubernetes/volumes.ts";
+import { manifestPods, quotaLines } from "../shared/quota.ts";
+import { restoreScript } from "../shared/scripts/backup/restore-job.ts";
+import { standbyScript } from "../shared/standby/script.ts";
+import { createLimits } from "../shared/support.ts";
 import { listSteps, listStreamSteps, namespaceObjects, restrictionNotes } from "./namespace.ts";
 import { policyPrefix, reachOf } from "./network.ts";
 import { objects } from "./objects.ts";

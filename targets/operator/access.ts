@@ -1,9 +1,9 @@
 /** The fields with which own values change who connects to Milvus, and what it connects to. */
 
-import type { ProgramValues } from "../../src/compiler/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
-import type { OwnSwitches } from "../../src/compiler/emit/reach/own-switches.ts";
-import { valueAt } from "../../src/compiler/model/value-keys.ts";
+import { valueAt } from "../../src/ir/value-keys.ts";
+import type { ProgramValues } from "../shared/own-values/leaves.ts";
+import { ownValuesIn } from "../shared/own-values/merge.ts";
+import type { OwnSwitches } from "../shared/reach/own-switches.ts";
 import { fieldOf } from "./names.ts";
 
 export function ownSwitches({ layout, settingsIn }: ProgramValues): OwnSwitches {

@@ -5,9 +5,9 @@
 
 import { contentHash } from "../../src/base/text/hash.ts";
 import { pathWord } from "../../src/base/text/shell.ts";
-import { roleFields } from "../../src/compiler/emit/charts/slots.ts";
-import { startScriptName } from "../../src/compiler/model/start-script.ts";
-import { valueAt, valueEntries } from "../../src/compiler/model/value-keys.ts";
+import { startScriptName } from "../../src/ir/start-script.ts";
+import { valueAt, valueEntries } from "../../src/ir/value-keys.ts";
+import { roleFields } from "../shared/charts/slots.ts";
 import { dependencyFields, deploymentSuffixes, loginVariables, unsetSource } from "./names.ts";
 
 /** What stays, and the words of `kubectl VERB KIND NAMES OPTIONS` that remove it. */

@@ -1,11 +1,11 @@
 /** Names in the operator's resource: fields, types of dependencies and labels. */
 
 import { pathWord } from "../../src/base/text/shell.ts";
-import { roleFields } from "../../src/compiler/emit/charts/slots.ts";
-import { applyFile, printAction } from "../../src/compiler/emit/steps.ts";
-import { isMilvus } from "../../src/compiler/model/queries.ts";
-import type { End } from "../../src/compiler/model/reach.ts";
-import type { Component, Dependency, Deployment } from "../../src/compiler/model/schema.ts";
+import { isMilvus } from "../../src/ir/queries.ts";
+import type { End } from "../../src/ir/reach.ts";
+import type { Component, Dependency, Deployment } from "../../src/ir/schema.ts";
+import { roleFields } from "../shared/charts/slots.ts";
+import { applyFile, printAction } from "../shared/steps.ts";
 
 /** A Milvus role's field in `spec.components`. Undefined for other components. */
 export function fieldOf(component: Component): string | undefined {

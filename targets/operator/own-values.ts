@@ -1,9 +1,11 @@
 /** The resource as leaves, for `values`, `defaults chart` and `omit`. Defaults are from milvus_webhook.go @1.3.8. */
 
-import { settingId } from "../../src/compiler/catalog/charts/stated-settings.ts";
-import { corrections } from "../../src/compiler/catalog/milvus/corrections.ts";
-import type { Yaml } from "../../src/compiler/emit/artifact.ts";
-import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import { settingId } from "../../src/catalog/charts/stated-settings.ts";
+import { corrections } from "../../src/catalog/milvus/corrections.ts";
+import type { Yaml } from "../../src/compiler/artifact.ts";
+import { dependencyOf } from "../../src/ir/queries.ts";
+import { isWithin, type KeyPath, valueAt, valueEntries } from "../../src/ir/value-keys.ts";
+import { type Installation, slotsOf } from "../shared/charts/installation.ts";
 import {
   assumedIf,
   type Leaf,
@@ -12,8 +14,8 @@ import {
   type ProgramValues,
   textOfLeaf,
   variablesIn,
-} from "../../src/compiler/emit/own-values/leaves.ts";
-import { ownValuesIn } from "../../src/compiler/emit/own-values/merge.ts";
+} from "../shared/own-values/leaves.ts";
+import { ownValuesIn } from "../shared/own-values/merge.ts";
 import {
   imageLeaf,
   roleLeaf,
@@ -21,14 +23,7 @@ import {
   sizeLeaf,
   statedFor,
   storeLeaf,
-} from "../../src/compiler/emit/own-values/opinions.ts";
-import { dependencyOf } from "../../src/compiler/model/queries.ts";
-import {
-  isWithin,
-  type KeyPath,
-  valueAt,
-  valueEntries,
-} from "../../src/compiler/model/value-keys.ts";
+} from "../shared/own-values/opinions.ts";
 import { dependencyFields, fieldOf, singleMode, unsetSource, usualQueue } from "./names.ts";
 
 const configPath = ["spec", "config"];

@@ -1,15 +1,11 @@
 /** Fits the object store to both charts with which the operator may install it: MinIO's, and Silo's. */
-import {
-  firstSiloOperator,
-  isSiloImage,
-  siloStrategy,
-} from "../../src/compiler/catalog/charts/silo.ts";
-import type { Yaml } from "../../src/compiler/emit/artifact.ts";
-import { globalValues } from "../../src/compiler/emit/charts/images.ts";
-import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
-import { stopBeforeStart } from "../../src/compiler/emit/charts/stores.ts";
-import { ownClaimAnnotations } from "../../src/compiler/emit/charts/workload.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
+import { firstSiloOperator, isSiloImage, siloStrategy } from "../../src/catalog/charts/silo.ts";
+import type { Yaml } from "../../src/compiler/artifact.ts";
+import type { Component } from "../../src/ir/schema.ts";
+import { globalValues } from "../shared/charts/images.ts";
+import { type Installation, slotsOf } from "../shared/charts/installation.ts";
+import { stopBeforeStart } from "../shared/charts/stores.ts";
+import { ownClaimAnnotations } from "../shared/charts/workload.ts";
 
 /**
  * Returns the values that only the operator's object store gets. In `global`, MinIO's chart takes the names of pull

@@ -1,62 +1,51 @@
 /** The Milvus operator: a custom resource, and objects that the operator does not support. */
 
 import { once } from "../../src/base/text/once.ts";
-import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
-import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/emit/artifact.ts";
+import { minimumVersions } from "../../src/catalog/minimum-versions.ts";
+import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/artifact.ts";
+import type { Form, Target } from "../../src/compiler/target.ts";
+import { hasGroups } from "../../src/ir/groups.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
+import { hasOwnSettings, passwordsOf } from "../../src/ir/own-values.ts";
+import { externalOf } from "../../src/ir/queries.ts";
 import {
   accessObjects,
   clientServiceName,
   exposedServices,
   insideName,
-} from "../../src/compiler/emit/charts/access.ts";
-import { claimSteps, contentsOf, nameLines } from "../../src/compiler/emit/charts/header.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import {
-  installedNetwork,
-  monitoring,
-  networkPolicies,
-} from "../../src/compiler/emit/charts/network.ts";
-import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
-import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
+} from "../shared/charts/access.ts";
+import { claimSteps, contentsOf, nameLines } from "../shared/charts/header.ts";
+import type { Installation } from "../shared/charts/installation.ts";
+import { installedNetwork, monitoring, networkPolicies } from "../shared/charts/network.ts";
+import { autoscalers, budgets } from "../shared/charts/scaling.ts";
+import { installationQuota, installationSize } from "../shared/charts/size.ts";
 import {
   startScriptFiles,
   startScriptObjects,
   startScriptSteps,
-} from "../../src/compiler/emit/charts/start-script.ts";
+} from "../shared/charts/start-script.ts";
 import {
   byHandLines,
   certificateLines,
   kubernetesHeader,
   type Setup,
-} from "../../src/compiler/emit/kubernetes/header.ts";
-import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
-import {
-  kubernetesSteps,
-  prerequisiteLines,
-} from "../../src/compiler/emit/kubernetes/next-steps.ts";
+} from "../shared/kubernetes/header.ts";
+import { logClaimObjects } from "../shared/kubernetes/log-files.ts";
+import { kubernetesSteps, prerequisiteLines } from "../shared/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
   withOwnerMarks,
-} from "../../src/compiler/emit/kubernetes/objects.ts";
-import { namespaceSteps } from "../../src/compiler/emit/kubernetes/requirements.ts";
-import { checkServicePorts } from "../../src/compiler/emit/kubernetes/services.ts";
-import { checkShared } from "../../src/compiler/emit/kubernetes/support.ts";
-import { checkOwnValues } from "../../src/compiler/emit/own-values/check.ts";
-import {
-  mergedValues,
-  ownValuesIn,
-  splitValues,
-} from "../../src/compiler/emit/own-values/merge.ts";
-import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
-import { restoreScript } from "../../src/compiler/emit/scripts/backup/restore-job.ts";
-import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import { applyFile, type InstallStep, printAction } from "../../src/compiler/emit/steps.ts";
-import type { Form, Target } from "../../src/compiler/emit/target.ts";
-import { hasGroups } from "../../src/compiler/model/groups.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { hasOwnSettings, passwordsOf } from "../../src/compiler/model/own-values.ts";
-import { externalOf } from "../../src/compiler/model/queries.ts";
+} from "../shared/kubernetes/objects.ts";
+import { namespaceSteps } from "../shared/kubernetes/requirements.ts";
+import { checkServicePorts } from "../shared/kubernetes/services.ts";
+import { checkShared } from "../shared/kubernetes/support.ts";
+import { checkOwnValues } from "../shared/own-values/check.ts";
+import { mergedValues, ownValuesIn, splitValues } from "../shared/own-values/merge.ts";
+import { passwordLines, passwordSteps } from "../shared/own-values/passwords.ts";
+import { restoreScript } from "../shared/scripts/backup/restore-job.ts";
+import { standbyScript } from "../shared/standby/script.ts";
+import { applyFile, type InstallStep, printAction } from "../shared/steps.ts";
 import { ownSwitches } from "./access.ts";
 import { accounts, components } from "./components.ts";
 import { config } from "./config.ts";

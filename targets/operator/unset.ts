@@ -3,16 +3,11 @@
  * (pkg/controllers/deployment_updater.go). So the resource overwrites those that an earlier statement may have left.
  */
 
-import { listRoleSwitches, metadataSwitch } from "../../src/compiler/catalog/milvus/corrections.ts";
-import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
-import { isMilvus } from "../../src/compiler/model/queries.ts";
-import type {
-  Component,
-  Dependency,
-  Deployment,
-  Variable,
-} from "../../src/compiler/model/schema.ts";
+import { listRoleSwitches, metadataSwitch } from "../../src/catalog/milvus/corrections.ts";
+import { nonEmpty, noted, type Yaml } from "../../src/compiler/artifact.ts";
+import { isMilvus } from "../../src/ir/queries.ts";
+import type { Component, Dependency, Deployment, Variable } from "../../src/ir/schema.ts";
+import type { Installation } from "../shared/charts/installation.ts";
 import { secretOf } from "./dependencies.ts";
 import { dependencyFields, unsetSource } from "./names.ts";
 

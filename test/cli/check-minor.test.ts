@@ -1,6 +1,6 @@
 /** What `check` prints in full in a folder and in a hook, and what a hook says about stale output. */
 import { describe, expect, test } from "vitest";
-import { yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../src/advice/rules/yaml-examples.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 

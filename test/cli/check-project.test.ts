@@ -2,7 +2,7 @@
 
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
-import { values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
+import { values, yamlOf } from "../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../support/command-line.ts";
 import { linesWith } from "../support/printed.ts";
 

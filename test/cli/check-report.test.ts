@@ -1,8 +1,8 @@
 /** What the report of `check` begins with, what it never folds, and what it leaves to `--verbose`. */
 
 import { describe, expect, test } from "vitest";
+import { values, yamlOf } from "../../src/advice/rules/yaml-examples.ts";
 import { codesByStake } from "../../src/base/diagnostics/render/order.ts";
-import { values, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { alwaysMinor, minorIfShortLived } from "../../src/review/check/minor.ts";
 import { allCodes } from "../../src/review/codes.ts";
 import { milvusc } from "../support/command-line.ts";

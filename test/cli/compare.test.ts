@@ -1,8 +1,8 @@
 /** `milvusc compare`: two clusters side by side. */
 
 import { describe, expect, test } from "vitest";
-import { products } from "../../src/compiler/catalog/products.ts";
-import { survivedDrives } from "../../src/compiler/catalog/stores/object-stores.ts";
+import { products } from "../../src/catalog/products.ts";
+import { survivedDrives } from "../../src/catalog/stores/object-stores.ts";
 import { milvusc } from "../support/command-line.ts";
 import { linesWith } from "../support/printed.ts";
 

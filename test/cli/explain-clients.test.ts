@@ -1,8 +1,8 @@
 /** `explain` names the cause in the errors of clients, and the most specific one in a traceback. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { clientErrors } from "../../src/catalog/clients/errors.ts";
 import { explainLogLine } from "../../src/cli/explain/log-line.ts";
-import { clientErrors } from "../../src/compiler/catalog/clients/errors.ts";
 import { milvusc } from "../support/command-line.ts";
 
 const folder = new URL("../../fixtures/applications/", import.meta.url);

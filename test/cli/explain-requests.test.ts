@@ -1,8 +1,8 @@
 /** `explain` knows the errors of loads, searches and index builds, as clients and logs word them. */
 import { expect, test } from "vitest";
+import { findKey } from "../../src/catalog/configuration.ts";
+import errors from "../../src/catalog/request-errors.json" with { type: "json" };
 import { explainLogLine } from "../../src/cli/explain/log-line.ts";
-import { findKey } from "../../src/compiler/catalog/configuration.ts";
-import errors from "../../src/compiler/catalog/request-errors.json" with { type: "json" };
 import { milvusc } from "../support/command-line.ts";
 
 const rows = Object.values(errors).flat();

@@ -1,7 +1,7 @@
 /** `explain` knows each symptom that the manual lists, also within a real line. */
 import { expect, test } from "vitest";
+import { signatures } from "../../src/catalog/signatures.ts";
 import { explainLogLine } from "../../src/cli/explain/log-line.ts";
-import { signatures } from "../../src/compiler/catalog/signatures.ts";
 import { systemRules } from "../../src/operate/doctor/rules/index.ts";
 import { milvusc } from "../support/command-line.ts";
 

@@ -1,6 +1,6 @@
 /** What `init` and `build` say about a cluster's size, and what a later build adds. */
 import { expect, test } from "vitest";
-import { spellOutSize } from "../../src/compiler/model/size.ts";
+import { spellOutSize } from "../../src/ir/size.ts";
 import { milvusc } from "../support/command-line.ts";
 
 async function rebuild(target: string, before: string, after: string): Promise<string> {

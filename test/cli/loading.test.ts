@@ -23,7 +23,7 @@ async function loadedBy(entry) {
 
 test("checking a program loads neither the rules nor the libraries that only YAML needs", async () => {
   const files = await loadedBy("src/cli/commands/check.ts");
-  expect(files).toContain("src/compiler/rules/index.ts");
+  expect(files).toContain("src/advice/rules/index.ts");
   expect(files.filter((file) => /file-rules|catalog\/fields|^(?:yaml|zod|ejs)/.test(file))).toEqual(
     [],
   );

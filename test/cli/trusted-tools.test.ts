@@ -8,7 +8,7 @@ import { confine } from "../../src/base/host/confine.ts";
 import { extendHost } from "../../src/base/host/host.ts";
 import { createNodeHost } from "../../src/base/host/node.ts";
 import { run } from "../../src/cli/run.ts";
-import { includersIn } from "../../src/compiler/project/candidates.ts";
+import { includersIn } from "../../src/review/includers/candidates.ts";
 
 const start = process.cwd();
 const git = String(execFileSync("sh", ["-c", "command -v git"])).trim();

@@ -1,8 +1,8 @@
 /** What the commands say about a newer series of Milvus, and about pre-releases. */
 
 import { describe, expect, test } from "vitest";
-import { lineName, lines, readPrerelease } from "../../src/compiler/catalog/version.ts";
-import { resource, yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
+import { resource, yamlOf } from "../../src/advice/rules/yaml-examples.ts";
+import { lineName, lines, readPrerelease } from "../../src/catalog/version.ts";
 import { milvusc } from "../support/command-line.ts";
 import { linesWith } from "../support/printed.ts";
 

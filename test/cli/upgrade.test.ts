@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { lineNamed } from "../../src/compiler/catalog/version.ts";
+import { lineNamed } from "../../src/catalog/version.ts";
 import { upgradeScript } from "../operate/scripts/upgrade-scripts.ts";
 import { milvusc } from "../support/command-line.ts";
 

@@ -1,6 +1,6 @@
 /** The situation before a job, on a machine in memory. */
 import { expect } from "vitest";
-import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../src/catalog/version.ts";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { edited } from "./recipes.ts";

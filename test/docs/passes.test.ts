@@ -1,7 +1,7 @@
 /** The page on the passes shows what `check` prints first. `UPDATE=1` rewrites that output. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../src/advice/rules/yaml-examples.ts";
 import { check } from "../../src/index.ts";
 
 const path = "docs/start/how-it-works.md";

@@ -1,7 +1,7 @@
 /** Follows each recipe of the manual on a machine in memory: its edits, its lines for `.env` and its `milvusc` commands. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../src/catalog/version.ts";
 import { builtFolder, compose, k8s, programOf, stores, version } from "./built-folder.ts";
 import { recipe, recipePages, recipesIn, singleRecipes, withVariables } from "./recipes.ts";
 

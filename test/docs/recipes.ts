@@ -1,7 +1,7 @@
 /** The recipes of the manual: the blocks of code below a heading, and the edits of a program that they show. */
 import { lexer } from "marked";
 import { readPage } from "../../scripts/manual-layout.ts";
-import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../src/catalog/version.ts";
 
 export const recipePages = [
   "connecting",

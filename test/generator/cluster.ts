@@ -1,12 +1,8 @@
 /** One valid cluster: its head, and statements that its version, mode and environment support. */
 import * as fc from "fast-check";
-import type { RoleName } from "../../src/compiler/catalog/lines.ts";
-import {
-  roles as allRoles,
-  autoscalingRoles,
-  isIdle,
-} from "../../src/compiler/catalog/milvus/roles.ts";
-import { hasFeature, isAtLeast } from "../../src/compiler/catalog/version.ts";
+import type { RoleName } from "../../src/catalog/lines.ts";
+import { roles as allRoles, autoscalingRoles, isIdle } from "../../src/catalog/milvus/roles.ts";
+import { hasFeature, isAtLeast } from "../../src/catalog/version.ts";
 import { type Dependencies, dependencies } from "./dependencies.ts";
 import { all, type Choice, type Draw, type Head, headOf, maybe, rarely } from "./facts.ts";
 import {

@@ -1,17 +1,17 @@
 /** Compiles generated programs in the same way as the commands `check` and `build`. */
 
+import { rules } from "../../src/advice/rules/index.ts";
+import type { OutputFile } from "../../src/compiler/artifact.ts";
 import { type Checked, check, resolve } from "../../src/compiler/compile.ts";
-import type { OutputFile } from "../../src/compiler/emit/artifact.ts";
-import { produce } from "../../src/compiler/emit/produce.ts";
-import type { Target } from "../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
-import { readOwnValues } from "../../src/compiler/read/own-values.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
+import type { Target } from "../../src/compiler/target.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
 import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
+import { readYamlKeys } from "../../src/view/config-keys.ts";
+import { readOwnValues } from "../../src/view/own-values.ts";
 import { targets } from "../../targets/all.ts";
+import { produce } from "../../targets/shared/produce.ts";
 import { type Cluster, printProgram } from "./tree.ts";
 
 const codes = knownCodes();

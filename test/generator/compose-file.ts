@@ -1,9 +1,9 @@
 /** An emitted Compose file with its variables replaced in all values, as Compose does it. */
 
 import { parse } from "yaml";
-import { produce } from "../../src/compiler/emit/produce.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
+import { produce } from "../../targets/shared/produce.ts";
 
 export interface ComposeService {
   readonly image?: string;

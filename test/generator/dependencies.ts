@@ -1,8 +1,8 @@
 /** Metadata, objects and queue: deployed or external, as version and mode support them. */
 import * as fc from "fast-check";
-import type { DependencyKind, Product } from "../../src/compiler/catalog/catalog.ts";
-import { products } from "../../src/compiler/catalog/products.ts";
-import { hasFeature, isAtLeast } from "../../src/compiler/catalog/version.ts";
+import type { DependencyKind, Product } from "../../src/catalog/catalog.ts";
+import { products } from "../../src/catalog/products.ts";
+import { hasFeature, isAtLeast } from "../../src/catalog/version.ts";
 import { type Choice, type Draw, die, type Head, maybe, pick, rarely } from "./facts.ts";
 import { credentials, dependencySettings, type Owner } from "./settings.ts";
 import { type Entry, entry, type Item, quoted, withBlock } from "./tree.ts";

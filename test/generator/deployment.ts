@@ -1,7 +1,7 @@
 /** Valid IRs: what valid programs resolve to. */
 
 import * as fc from "fast-check";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { compileProgram, isAccepted } from "./compiled.ts";
 import { site } from "./program.ts";
 import { printProgram } from "./tree.ts";

@@ -5,9 +5,9 @@
  */
 import * as fc from "fast-check";
 import type { TargetName } from "../../grammar/blocks.ts";
-import type { MilvusLine, Mode } from "../../src/compiler/catalog/lines.ts";
-import { lineOf, lines, stableVersion } from "../../src/compiler/catalog/version.ts";
-import type { Environment } from "../../src/compiler/rules/rule.ts";
+import type { MilvusLine, Mode } from "../../src/catalog/lines.ts";
+import { lineOf, lines, stableVersion } from "../../src/catalog/version.ts";
+import type { Environment } from "../../src/compiler/passes/rule.ts";
 import type { Entry } from "./tree.ts";
 import type { Turn } from "./turns.ts";
 

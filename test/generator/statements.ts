@@ -1,6 +1,7 @@
 /** Statements other than roles and dependencies, such as `tls`, `host`, `config` and `allow`. */
 import * as fc from "fast-check";
-import type { ClusterContext } from "../../src/compiler/catalog/catalog.ts";
+import { rules } from "../../src/advice/rules/index.ts";
+import type { ClusterContext } from "../../src/catalog/catalog.ts";
 import {
   type ConfigurationKey,
   durationForm,
@@ -8,12 +9,11 @@ import {
   keysOf,
   managedKeysOf,
   normalizeKey,
-} from "../../src/compiler/catalog/configuration.ts";
-import { choices, relations } from "../../src/compiler/catalog/keys/checks.ts";
-import { products } from "../../src/compiler/catalog/products.ts";
-import { indexKinds } from "../../src/compiler/catalog/sizing/indexes.ts";
-import { isAtLeast, lineNamed, managementSwitchOf } from "../../src/compiler/catalog/version.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
+} from "../../src/catalog/configuration.ts";
+import { choices, relations } from "../../src/catalog/keys/checks.ts";
+import { products } from "../../src/catalog/products.ts";
+import { indexKinds } from "../../src/catalog/sizing/indexes.ts";
+import { isAtLeast, lineNamed, managementSwitchOf } from "../../src/catalog/version.ts";
 import { type Choice, die, type Head, pick, variableOf } from "./facts.ts";
 import { plainText } from "./texts.ts";
 import { type Entry, entry, listed, quoted, withBlock } from "./tree.ts";

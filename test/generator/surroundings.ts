@@ -1,7 +1,7 @@
 /** Statements that name components: `expose`, `network`, `spread` and the blocks of targets. */
 import * as fc from "fast-check";
 import { podSettings } from "../../grammar/pod-fields.ts";
-import { exposableEndpoints, productOf, roleNames } from "../../src/compiler/catalog/products.ts";
+import { exposableEndpoints, productOf, roleNames } from "../../src/catalog/products.ts";
 import { type Choice, type Draw, die, type Head, maybe, pick, variableOf } from "./facts.ts";
 import { type Entry, entry, listed, quoted, withBlock } from "./tree.ts";
 

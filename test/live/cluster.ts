@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect } from "vitest";
 import { shellWord } from "../../src/base/text/shell.ts";
-import { lineName } from "../../src/compiler/catalog/version.ts";
+import { lineName } from "../../src/catalog/version.ts";
 import { withOracle } from "../oracles/support.ts";
 import { command, commandOrThrow, lastOf } from "../support/command.ts";
 import { forward, kubeconfig } from "./node.ts";

@@ -1,6 +1,6 @@
 /** The manual's recipe that adopts the Milvus of `standalone_embed.sh`, which has etcd and its files inside. */
 import { test } from "vitest";
-import { milvusImage } from "../../src/compiler/catalog/images.ts";
+import { milvusImage } from "../../src/catalog/images.ts";
 import { openJourney } from "./cluster.ts";
 import { embeddedPrograms } from "./programs.ts";
 

@@ -1,11 +1,11 @@
 /** The images of a journey, and why one of them cannot be pulled. */
 
-import { findWithdrawal } from "../../src/compiler/catalog/stores/withdrawn-images.ts";
-import { findLine, isUnknownPatch } from "../../src/compiler/catalog/version.ts";
-import { imagesOf } from "../../src/compiler/emit/emitted.ts";
-import { withRegistry } from "../../src/compiler/model/registry.ts";
+import { findWithdrawal } from "../../src/catalog/stores/withdrawn-images.ts";
+import { findLine, isUnknownPatch } from "../../src/catalog/version.ts";
+import { withRegistry } from "../../src/ir/registry.ts";
 import { compile, loadTargets } from "../../src/review/programs.ts";
 import { targetEntries } from "../../src/review/targets.ts";
+import { imagesOf } from "../../targets/shared/emitted.ts";
 import { applicationImage, journeys, minioImage } from "./programs.ts";
 
 const targets = await loadTargets(targetEntries);

@@ -3,9 +3,9 @@
  * images, so a journey takes its programs from here, and names no image itself.
  */
 import { readFileSync } from "node:fs";
+import { imageOf, milvusImage } from "../../src/catalog/images.ts";
+import { isAtLeast, lineName } from "../../src/catalog/version.ts";
 import { starter } from "../../src/cli/starters.ts";
-import { imageOf, milvusImage } from "../../src/compiler/catalog/images.ts";
-import { isAtLeast, lineName } from "../../src/compiler/catalog/version.ts";
 import { edited, recipe } from "../docs/recipes.ts";
 import { fileWith } from "../review/lint/refused-at-up.ts";
 import { forRelease, previousPatch, recent, usualQueue } from "./releases.ts";

@@ -1,6 +1,6 @@
 /** Follows the manual's recipe for CI, and on the starter its moves that `apply --move` cannot do. */
 import { expect, test } from "vitest";
-import { isAtLeast } from "../../src/compiler/catalog/version.ts";
+import { isAtLeast } from "../../src/catalog/version.ts";
 import { recipe } from "../docs/recipes.ts";
 import { firstRows, openJourney, pythonFor } from "./cluster.ts";
 import { recipePrograms } from "./programs.ts";

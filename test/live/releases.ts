@@ -1,9 +1,5 @@
 /** The releases of Milvus that the journeys start, and what a program must give up to run on an older one. */
-import {
-  isAtLeast,
-  managementSwitchOf,
-  stableVersion,
-} from "../../src/compiler/catalog/version.ts";
+import { isAtLeast, managementSwitchOf, stableVersion } from "../../src/catalog/version.ts";
 
 export const milvusVersion = process.env.MILVUSC_LIVE_MILVUS ?? stableVersion;
 

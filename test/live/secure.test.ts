@@ -1,6 +1,6 @@
 /** The production starter on Compose, with TLS: who gets in, what each network reaches, and the password of root. */
 import { expect, test } from "vitest";
-import { milvusImage } from "../../src/compiler/catalog/images.ts";
+import { milvusImage } from "../../src/catalog/images.ts";
 import { recipe } from "../docs/recipes.ts";
 import { openJourney } from "./cluster.ts";
 import { securePrograms } from "./programs.ts";

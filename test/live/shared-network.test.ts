@@ -1,7 +1,7 @@
 /** Milvus on the network of an application that has its own `minio` and `etcd`. */
 import { expect, test } from "vitest";
-import { imageOf } from "../../src/compiler/catalog/images.ts";
-import { lineName } from "../../src/compiler/catalog/version.ts";
+import { imageOf } from "../../src/catalog/images.ts";
+import { lineName } from "../../src/catalog/version.ts";
 import { openJourney } from "./cluster.ts";
 import { minioImage, sharedNetworkPrograms } from "./programs.ts";
 

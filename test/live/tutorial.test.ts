@@ -1,6 +1,6 @@
 /** Pastes the whole tutorial. `UPDATE=1` rewrites the output of its steps that need Docker. */
 import { afterAll, describe, expect, test } from "vitest";
-import { stableVersion } from "../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../src/catalog/version.ts";
 import { shortened, show, steps, Terminal } from "../docs/tutorial.ts";
 import { openJourney, pythonFor } from "./cluster.ts";
 import { kubeconfig, withNode } from "./node.ts";

@@ -4,9 +4,9 @@
  */
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { emittedFor } from "../../src/compiler/emit/emitted.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
+import { emittedFor } from "../../targets/shared/emitted.ts";
 import { compileText } from "../support/compile.ts";
 import { type Availability, run, withOracle } from "./support.ts";
 

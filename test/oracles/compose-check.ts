@@ -3,7 +3,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { command, type Ended, lastOf } from "../support/command.ts";
 import {
   type ComposeProject,

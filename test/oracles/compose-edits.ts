@@ -5,9 +5,7 @@ import { stringify } from "yaml";
 import { diffOn } from "../review/changes/support.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 
-const schema = JSON.parse(
-  readFileSync("src/compiler/catalog/generated/compose-fields.json", "utf8"),
-);
+const schema = JSON.parse(readFileSync("src/catalog/generated/compose-fields.json", "utf8"));
 
 /** The service that is edited. It belongs to the cluster, and none of its fields moves data. */
 export const subject = "attu";

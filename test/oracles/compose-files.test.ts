@@ -3,10 +3,10 @@
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { expect, test } from "vitest";
-import { findDeployments } from "../../src/compiler/read/find/deployments.ts";
-import { readFiles } from "../../src/compiler/read/read.ts";
-import { currentText } from "../../src/compiler/read/value.ts";
 import { targetEntries } from "../../src/review/targets.ts";
+import { findDeployments } from "../../src/view/find/deployments.ts";
+import { readFiles } from "../../src/view/read.ts";
+import { currentText } from "../../src/view/value.ts";
 import { findCompose } from "./compose-tool.ts";
 import { lastLines, oracleFolder, run, withOracle } from "./support.ts";
 

@@ -3,10 +3,10 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import * as paths from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { get } from "../../src/compiler/read/node.ts";
-import { known } from "../../src/compiler/read/value.ts";
-import { loadYaml } from "../../src/compiler/read/yaml.ts";
 import { ComposeFiles } from "../../src/operate/procedures/docker/compose-files.ts";
+import { get } from "../../src/view/node.ts";
+import { known } from "../../src/view/value.ts";
+import { loadYaml } from "../../src/view/yaml.ts";
 import { findCompose, findOldestCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
 

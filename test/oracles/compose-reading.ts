@@ -1,7 +1,7 @@
 /** Compares an emitted Compose file with what Docker Compose reads in it. */
 import { resolve } from "node:path";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
-import { serviceNames } from "../../src/compiler/model/service-names.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
+import { serviceNames } from "../../src/ir/service-names.ts";
 import type { ComposeProject } from "../support/compose-project.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: parsed JSON has no type

@@ -1,5 +1,5 @@
 /**
- * Puts a real etcd and a real MinIO into every state that src/compiler/emit/data-check/README.md lists, and compares
+ * Puts a real etcd and a real MinIO into every state that targets/shared/data-check/README.md lists, and compares
  * the verdict with its table. With MILVUSC_OBJECTS=seaweedfs, the object store is SeaweedFS.
  */
 import { readFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { segmentKeys, segmentObjects, usedKeys } from "./stores.ts";
 const product = process.env.MILVUSC_OBJECTS ?? "minio";
 
 const page = readFileSync(
-  new URL("../../src/compiler/emit/data-check/README.md", import.meta.url),
+  new URL("../../targets/shared/data-check/README.md", import.meta.url),
   "utf8",
 );
 const statesIn = (cell) => [...cell.matchAll(/`(.*?)`/g)].map(([, state]) => state);

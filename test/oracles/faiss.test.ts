@@ -3,7 +3,7 @@
  * bench/indexes/ has a real Milvus judge the indexes of 2.3.5.
  */
 import { expect, test } from "vitest";
-import { rowSizeOf } from "../../src/compiler/catalog/sizing/indexes.ts";
+import { rowSizeOf } from "../../src/catalog/sizing/indexes.ts";
 import { lastLines, run, withOracle } from "./support.ts";
 
 /** Prints the size of a trained index without rows, and what each of 1,024 rows adds to it. */

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { productionStarter } from "../../src/cli/production-starter.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { resolveText, streamOf } from "../targets/k8s/manifests.ts";
 import { productionDeployments } from "../targets/k8s/production.ts";
 import { type Availability, isThere, lastLines, oracleFolder, run, withOracle } from "./support.ts";

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { oldestMinor } from "../../targets/k8s/target.ts";
 import { compileProgram, isAccepted } from "../generator/compiled.ts";
 import { oneCluster } from "../generator/program.ts";

@@ -7,9 +7,9 @@ import {
   keyNames,
   keyOfVariable,
   normalizeKey,
-} from "../../src/compiler/catalog/configuration.ts";
-import { lineName } from "../../src/compiler/catalog/version.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+} from "../../src/catalog/configuration.ts";
+import { lineName } from "../../src/catalog/version.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { flattened } from "../targets/equivalence/graph.ts";
 import {
   type Answer,

@@ -1,8 +1,8 @@
 /** Milvus' own code that reads its configuration, built from its Go module into a small program. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { findKey, isReadBy, keyNames } from "../../src/compiler/catalog/configuration.ts";
-import { lineName } from "../../src/compiler/catalog/version.ts";
+import { findKey, isReadBy, keyNames } from "../../src/catalog/configuration.ts";
+import { lineName } from "../../src/catalog/version.ts";
 import { type Availability, isThere, lastLines, oracleFolder, run } from "./support.ts";
 
 /** The newest release that is available as a module. */

@@ -1,7 +1,7 @@
 /** The environment and files of the Milvus processes in emitted files. */
 
 import { basename } from "node:path";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { composeText, interpolated, readCompose } from "../generator/compose-file.ts";
 import { manifests, type Tree } from "../targets/k8s/manifests.ts";
 import type { Container } from "./milvus-config-tool.ts";

@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { operator } from "../../targets/operator/target.ts";
 import { compileProgram, emitted, isSupported } from "../generator/compiled.ts";
 import { resolved } from "../generator/deployment.ts";

@@ -1,7 +1,7 @@
 /** ShellCheck reads the scripts of the data check, which together have every part of its source, and those of `--script`. */
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
-import { sources } from "../../src/compiler/emit/data-check/script.ts";
+import { sources } from "../../targets/shared/data-check/script.ts";
 import { sampleOf } from "../generator/runs.ts";
 import { kubernetesMoves, scriptedPlainly } from "../operate/scripts/kubernetes-scripts.ts";
 import { importWith, moves, scripted, switches } from "../operate/scripts/scripts.ts";

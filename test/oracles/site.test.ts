@@ -6,7 +6,7 @@ import { extname, join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { pagePaths } from "../../scripts/manual-layout.ts";
-import { fontSizes } from "../../src/compiler/graph/picture/shapes.ts";
+import { fontSizes } from "../../src/advice/diagram/picture/shapes.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 import { sampleOf } from "../generator/runs.ts";
 import { listFiles } from "../support/fixture.ts";

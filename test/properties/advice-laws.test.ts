@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { rules } from "../../src/compiler/rules/index.ts";
+import { rules } from "../../src/advice/rules/index.ts";
 import { build, check } from "../../src/index.ts";
 import { compile as compileForBuild } from "../../src/review/programs.ts";
 import { casesOf } from "../compiler/rules/cases.ts";

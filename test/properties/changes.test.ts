@@ -1,13 +1,13 @@
 /** `build` and `diff` agree, and what they find depends on the body of the old files alone. */
 import * as fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
+import { isSame } from "../../src/base/fields.ts";
 import { toolVersion } from "../../src/base/version.ts";
-import { emittedFor } from "../../src/compiler/emit/emitted.ts";
-import { produce } from "../../src/compiler/emit/produce.ts";
-import { isSame } from "../../src/compiler/read/fields.ts";
 import { diff } from "../../src/index.ts";
 import { ranks } from "../../src/review/changes/kind.ts";
 import { targets } from "../../targets/all.ts";
+import { emittedFor } from "../../targets/shared/emitted.ts";
+import { produce } from "../../targets/shared/produce.ts";
 import { compileProgram, isAccepted, isSupported } from "../generator/compiled.ts";
 import { soleCluster } from "../generator/program.ts";
 import { runs } from "../generator/runs.ts";

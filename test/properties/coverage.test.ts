@@ -2,8 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { targetBlocks } from "../../grammar/blocks.ts";
-import { products } from "../../src/compiler/catalog/products.ts";
-import { dependencyOf } from "../../src/compiler/model/queries.ts";
+import { products } from "../../src/catalog/products.ts";
+import { dependencyOf } from "../../src/ir/queries.ts";
 import { compileProgram, errorsOf } from "../generator/compiled.ts";
 import { resolved } from "../generator/deployment.ts";
 import { oneCluster, program } from "../generator/program.ts";

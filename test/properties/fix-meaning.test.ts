@@ -1,8 +1,8 @@
 /** `--fix` on a valid program with one mistake gives the IR of that program, or leaves the file alone. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { rules } from "../../src/advice/rules/index.ts";
 import { applyFixes } from "../../src/base/diagnostics/fix.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
 import { print } from "../../src/compiler/syntax/print.ts";
 import { phaseOf } from "../../src/review/program-codes.ts";

@@ -1,8 +1,8 @@
 /** If a workload grows, the plan has both totals, and its statements keep each role's nodes where they hold the data. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { isMilvus } from "../../src/compiler/model/queries.ts";
-import { spellOutSize } from "../../src/compiler/model/size.ts";
+import { isMilvus } from "../../src/ir/queries.ts";
+import { spellOutSize } from "../../src/ir/size.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { milvusc } from "../support/command-line.ts";
 import { compileText } from "../support/compile.ts";

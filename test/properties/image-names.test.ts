@@ -1,10 +1,10 @@
 /** CRI-O refuses an image without a registry. test/oracles/helm.test.ts asks the same of the rendered chart. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { imagesOf } from "../../src/compiler/emit/emitted.ts";
-import { isKubernetes } from "../../src/compiler/model/queries.ts";
-import { withRegistry } from "../../src/compiler/model/registry.ts";
+import { isKubernetes } from "../../src/ir/queries.ts";
+import { withRegistry } from "../../src/ir/registry.ts";
 import { targets } from "../../targets/all.ts";
+import { imagesOf } from "../../targets/shared/emitted.ts";
 import { compileProgram, isSupported } from "../generator/compiled.ts";
 import { resolved } from "../generator/deployment.ts";
 import { patience, runs } from "../generator/runs.ts";

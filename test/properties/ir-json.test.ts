@@ -1,7 +1,7 @@
 /** The IR is plain JSON and matches the published schema. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { Workspace } from "../../src/compiler/model/schema.ts";
+import { Workspace } from "../../src/ir/schema.ts";
 import { deployment } from "../generator/deployment.ts";
 import { patience, runs } from "../generator/runs.ts";
 

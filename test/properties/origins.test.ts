@@ -1,8 +1,8 @@
 /** Each value of the IR has an origin: words in the program, or a reason. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type IrPath, type Origin, publicationPath } from "../../src/compiler/model/origins.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
+import { type IrPath, type Origin, publicationPath } from "../../src/ir/origins.ts";
 import { resolved } from "../generator/deployment.ts";
 import { patience, runs } from "../generator/runs.ts";
 

@@ -1,8 +1,8 @@
 /** In the picture of any program, no shapes overlap and no connection is missing. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { pictureOf } from "../../src/compiler/graph/picture/picture.ts";
-import type { Line, Picture, Shape } from "../../src/compiler/graph/picture/shapes.ts";
+import { pictureOf } from "../../src/advice/diagram/picture/picture.ts";
+import type { Line, Picture, Shape } from "../../src/advice/diagram/picture/shapes.ts";
 import { resolved } from "../generator/deployment.ts";
 import { patience, runs } from "../generator/runs.ts";
 

@@ -1,7 +1,7 @@
 /** More replicas remove no connection. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
 import { deployedFrom } from "../generator/compiled.ts";
 import { die, pick } from "../generator/facts.ts";
 import { soleCluster } from "../generator/program.ts";

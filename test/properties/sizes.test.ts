@@ -1,17 +1,17 @@
 /** Laws of the sizes that workloads derive. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { deploymentLoadOf } from "../../src/compiler/catalog/sizing/copies.ts";
-import { isKnownToTool } from "../../src/compiler/catalog/sizing/estimate.ts";
-import { indexKinds, vectorTypes } from "../../src/compiler/catalog/sizing/indexes.ts";
-import { isAtLeast } from "../../src/compiler/catalog/version.ts";
-import { workloadsOf } from "../../src/compiler/model/queries.ts";
 import {
   oversizedSegment,
   unsupportedWorkload,
   workloadExceedsDisk,
   workloadExceedsMemory,
-} from "../../src/compiler/rules/resources/index.ts";
+} from "../../src/advice/rules/resources/index.ts";
+import { deploymentLoadOf } from "../../src/catalog/sizing/copies.ts";
+import { isKnownToTool } from "../../src/catalog/sizing/estimate.ts";
+import { indexKinds, vectorTypes } from "../../src/catalog/sizing/indexes.ts";
+import { isAtLeast } from "../../src/catalog/version.ts";
+import { workloadsOf } from "../../src/ir/queries.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { compileText, described } from "../support/compile.ts";
 import { sizesOf } from "../support/sizes.ts";

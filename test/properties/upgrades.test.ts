@@ -6,26 +6,20 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import {
-  hasFeature,
-  isAtLeast,
-  lineName,
-  lineOf,
-  lines,
-} from "../../src/compiler/catalog/version.ts";
+import { rules } from "../../src/advice/rules/index.ts";
+import { hasFeature, isAtLeast, lineName, lineOf, lines } from "../../src/catalog/version.ts";
 import { check, resolve } from "../../src/compiler/compile.ts";
-import type { Target } from "../../src/compiler/emit/target.ts";
-import { dataLine } from "../../src/compiler/model/data-line.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
-import { readOwnValues } from "../../src/compiler/read/own-values.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
+import type { Target } from "../../src/compiler/target.ts";
+import { dataLine } from "../../src/ir/data-line.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { loadTarget, planVersions } from "../../src/operate/scripts/upgrade/plan.ts";
 import type { Compile } from "../../src/operate/scripts/upgrade/rewrite.ts";
 import type { ClusterVersion } from "../../src/operate/scripts/upgrade/versions.ts";
 import { compareViews } from "../../src/review/changes/compare.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 import { targetEntries } from "../../src/review/targets.ts";
+import { readYamlKeys } from "../../src/view/config-keys.ts";
+import { readOwnValues } from "../../src/view/own-values.ts";
 import { targets } from "../../targets/all.ts";
 import { program } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";

@@ -1,10 +1,10 @@
 /** Statements also take effect in combination: volumes are mounted and visible, and helpers reach their peers. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { isMilvus } from "../../src/compiler/model/queries.ts";
-import { serviceNames } from "../../src/compiler/model/service-names.ts";
-import { dataSettingsOf } from "../../src/compiler/model/target-settings.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
+import { isMilvus } from "../../src/ir/queries.ts";
+import { serviceNames } from "../../src/ir/service-names.ts";
+import { dataSettingsOf } from "../../src/ir/target-settings.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { k8s } from "../../targets/k8s/target.ts";
 import { compileProgram, isSupported } from "../generator/compiled.ts";

@@ -1,13 +1,13 @@
 /** Compiles texts like `check`, with all rules and no targets. */
 
+import { rules } from "../../src/advice/rules/index.ts";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import type { FileKeysReader, Load, SourceFile } from "../../src/base/text/source.ts";
 import { type Checked, check, type Resolution, resolve } from "../../src/compiler/compile.ts";
-import { readOwnValues } from "../../src/compiler/read/own-values.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
-import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
+import type { Environment, Rule } from "../../src/compiler/passes/rule.ts";
 import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
+import { readOwnValues } from "../../src/view/own-values.ts";
 import { targets } from "../../targets/all.ts";
 
 export interface CompileOptions {

@@ -3,10 +3,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
-import type { OutputFile } from "../../src/compiler/emit/artifact.ts";
-import { produce } from "../../src/compiler/emit/produce.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { OutputFile } from "../../src/compiler/artifact.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
+import { produce } from "../../targets/shared/produce.ts";
 
 export interface ComposeProject {
   readonly folder: string;

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { plain } from "../../src/compiler/emit/artifact.ts";
+import { plain } from "../../src/compiler/artifact.ts";
 import { targets } from "../../targets/all.ts";
 import { compileText } from "./compile.ts";
 

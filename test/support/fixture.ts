@@ -2,19 +2,19 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import { rules } from "../../src/advice/rules/index.ts";
+import type { OutputFile } from "../../src/compiler/artifact.ts";
 import { type Checked, check, type Resolution, resolve } from "../../src/compiler/compile.ts";
-import type { OutputFile } from "../../src/compiler/emit/artifact.ts";
-import { produce } from "../../src/compiler/emit/produce.ts";
-import type { Form, Target } from "../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { readYamlKeys } from "../../src/compiler/read/config-keys.ts";
-import { readOwnValues } from "../../src/compiler/read/own-values.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
-import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
+import type { Environment, Rule } from "../../src/compiler/passes/rule.ts";
+import type { Form, Target } from "../../src/compiler/target.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
 import { loadMergedCheck } from "../../src/review/on-demand.ts";
+import { readYamlKeys } from "../../src/view/config-keys.ts";
+import { readOwnValues } from "../../src/view/own-values.ts";
 import { targets } from "../../targets/all.ts";
+import { produce } from "../../targets/shared/produce.ts";
 
 /** Replaces the version of milvusc, so that a release does not change the goldens. */
 const toolVersion = "VERSION";

@@ -1,4 +1,4 @@
-import { shareNetwork } from "../../src/compiler/model/queries.ts";
+import { shareNetwork } from "../../src/ir/queries.ts";
 
 /** Returns all pairs of components that share a network, sorted by name. */
 export function reachablePairs(deployment) {

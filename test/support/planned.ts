@@ -6,11 +6,11 @@ import type {
   Product,
   SelectedDependency,
   Sizes,
-} from "../../src/compiler/catalog/catalog.ts";
-import type { Mode } from "../../src/compiler/catalog/lines.ts";
-import { products } from "../../src/compiler/catalog/products.ts";
-import { lineOf, lines } from "../../src/compiler/catalog/version.ts";
-import type { Template, TemplatePart, Variable } from "../../src/compiler/model/schema.ts";
+} from "../../src/catalog/catalog.ts";
+import type { Mode } from "../../src/catalog/lines.ts";
+import { products } from "../../src/catalog/products.ts";
+import { lineOf, lines } from "../../src/catalog/version.ts";
+import type { Template, TemplatePart, Variable } from "../../src/ir/schema.ts";
 
 export const modes: readonly Mode[] = ["standalone", "distributed"];
 

@@ -6,10 +6,10 @@ import type {
   Product,
   SelectedDependency,
   Sizes,
-} from "../../src/compiler/catalog/catalog.ts";
-import type { Mode, RoleName } from "../../src/compiler/catalog/lines.ts";
-import { planMilvus } from "../../src/compiler/catalog/milvus/milvus.ts";
-import { lineOf } from "../../src/compiler/catalog/version.ts";
+} from "../../src/catalog/catalog.ts";
+import type { Mode, RoleName } from "../../src/catalog/lines.ts";
+import { planMilvus } from "../../src/catalog/milvus/milvus.ts";
+import { lineOf } from "../../src/catalog/version.ts";
 
 export const insideQueues: readonly string[] = ["rocksmq", "natsmq", "woodpecker"];
 

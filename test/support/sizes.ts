@@ -1,4 +1,4 @@
-import type { Deployment } from "../../src/compiler/model/schema.ts";
+import type { Deployment } from "../../src/ir/schema.ts";
 
 const gib = 2 ** 30;
 

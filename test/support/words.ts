@@ -1,6 +1,6 @@
 /** The words of the language, and those that a program uses. */
 import { roleStatement, statements } from "../../grammar/vocabulary.ts";
-import { roleNames } from "../../src/compiler/catalog/products.ts";
+import { roleNames } from "../../src/catalog/products.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
 
 /** Each statement, and each setting of a role, such as `ROLE stop-timeout`. */

@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { emittedFor } from "../../src/compiler/emit/emitted.ts";
 import { targets } from "../../targets/all.ts";
+import { emittedFor } from "../../targets/shared/emitted.ts";
 import { compileText } from "../support/compile.ts";
 
 export const program =

@@ -1,10 +1,10 @@
 /** The emitted job of backups, and the new cluster for a restore. The rules of `keep` are in retention.test.ts. */
 import { describe, expect, test } from "vitest";
 import { hasErrors } from "../../src/base/diagnostics/diagnostic.ts";
-import { emittedFor } from "../../src/compiler/emit/emitted.ts";
-import type { Target } from "../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Target } from "../../src/compiler/target.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { targets } from "../../targets/all.ts";
+import { emittedFor } from "../../targets/shared/emitted.ts";
 import { compileText } from "../support/compile.ts";
 import { info, printed, program, runJob } from "./backup-job.ts";
 

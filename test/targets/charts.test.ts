@@ -1,11 +1,11 @@
 /** What Helm and the operator get for real platforms. test/oracles/charts checks the same on what they install. */
 
 import { describe, expect, test } from "vitest";
-import { produce } from "../../src/compiler/emit/produce.ts";
-import type { Form, Target } from "../../src/compiler/emit/target.ts";
+import type { Form, Target } from "../../src/compiler/target.ts";
 import { helm } from "../../targets/helm/target.ts";
 import { leftovers } from "../../targets/operator/leftovers.ts";
 import { operator } from "../../targets/operator/target.ts";
+import { produce } from "../../targets/shared/produce.ts";
 import { linesWith } from "../review/lines.ts";
 import { withSteps } from "../support/printed.ts";
 import { find, parse, resolveText, type Tree } from "./k8s/manifests.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { plain } from "../../src/compiler/emit/artifact.ts";
+import { plain } from "../../src/compiler/artifact.ts";
 import { targets } from "../../targets/all.ts";
 import { built, edited } from "../review/changes/support.ts";
 import { milvuscOn } from "../support/command-line.ts";

@@ -1,7 +1,7 @@
 /** `annotate` and `label` change only the objects that they name. */
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { k8s } from "../../targets/k8s/target.ts";
 import { compileProgram, emitted } from "../generator/compiled.ts";
 

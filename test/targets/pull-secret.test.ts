@@ -1,6 +1,6 @@
 /** Each part of a format that downloads images uses `pull-secret`. */
 import { expect, test } from "vitest";
-import type { Resolved } from "../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../src/ir/origins.ts";
 import { targets } from "../../targets/all.ts";
 import { compileProgram, emitted } from "../generator/compiled.ts";
 

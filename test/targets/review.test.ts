@@ -1,8 +1,8 @@
 /** What a reviewer of the output sees in a pull request. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { readStamp } from "../../src/compiler/emit/stamp.ts";
 import { build, diff } from "../../src/index.ts";
+import { readStamp } from "../../targets/shared/stamp.ts";
 
 async function filesOf(target: string, body: string, version = "2.6.27") {
   const text = `cluster a distributed < milvus ${version}; ${body} >`;

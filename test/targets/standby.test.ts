@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { dataCheckModeOf, storeParts } from "../../src/compiler/model/data-check.ts";
 import { check, diff } from "../../src/index.ts";
+import { dataCheckModeOf, storeParts } from "../../src/ir/data-check.ts";
 import { platform } from "../../src/operate/platforms/compose/platform.ts";
 import { changeNotes } from "../../src/operate/scripts/upgrade/notes.ts";
 import { targets } from "../../targets/all.ts";

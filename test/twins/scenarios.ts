@@ -1,9 +1,9 @@
 /** The scenarios of other tests, each reduced to its inputs and to a verdict: codes, ranks and exit codes. */
 import { readFileSync } from "node:fs";
+import { fileRules } from "../../src/advice/rules/file-rules.ts";
+import { rules } from "../../src/advice/rules/index.ts";
+import { yamlOf } from "../../src/advice/rules/yaml-examples.ts";
 import { starter } from "../../src/cli/starters.ts";
-import { fileRules } from "../../src/compiler/rules/file-rules.ts";
-import { rules } from "../../src/compiler/rules/index.ts";
-import { yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
 import { changeKinds } from "../../src/review/changes/compare.ts";
 import { casesOf } from "../compiler/rules/cases.ts";
 import { down } from "../operate/apply/refusals/example.ts";

@@ -1,7 +1,7 @@
 /** The twins: two ways to write one thing. Each form rewrites the input of a scenario. */
 
 import { parse, stringify } from "yaml";
-import { imageOf } from "../../src/compiler/catalog/images.ts";
+import { imageOf } from "../../src/catalog/images.ts";
 import { inLongForm } from "./long-forms.ts";
 
 export interface Input {

@@ -1,7 +1,7 @@
-/** Reads and prints milvus-helm.txt, which lists for each chart how it differs from the one before it. */
-import { compareVersions } from "../../../src/compiler/catalog/version.ts";
+/** Reads and prints chart-values.txt, which lists for each chart how it differs from the one before it. */
+import { compareVersions } from "../../../src/catalog/version.ts";
 
-export const tableFile = "src/compiler/catalog/charts/milvus-helm.txt";
+export const tableFile = "scripts/data/chart-values.txt";
 
 export interface ChartValues {
   readonly version: string;

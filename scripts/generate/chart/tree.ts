@@ -1,4 +1,4 @@
-/** Turns the table of charts into the trees that src/compiler/catalog/charts/index.ts describes and walks. */
+/** Turns the table of charts into the trees that src/catalog/charts/index.ts describes and walks. */
 import { type ChartValues, openMap, parsePath } from "./table.ts";
 
 /** A key that any chart reads. */

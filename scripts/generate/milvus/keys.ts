@@ -2,7 +2,7 @@
  * Updates one minor version in configuration-keys.json. It adds new keys, and records for each key the patches that
  * read it, its defaults and its unit. The type of a known key, and `replacedBy`, are left unchanged.
  */
-import type { ConfigurationKey, KeyType } from "../../../src/compiler/catalog/configuration.ts";
+import type { ConfigurationKey, KeyType } from "../../../src/catalog/configuration.ts";
 import type { Clone } from "../upstream/clone.ts";
 import type { Value } from "../upstream/review.ts";
 import { findGetters, isReadIn, type Release, readRelease, reduced } from "./release.ts";

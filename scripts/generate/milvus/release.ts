@@ -1,5 +1,5 @@
 /** Finds the configuration keys that a release of Milvus reads, in its Go code and in its milvus.yaml. */
-import { normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
+import { normalizeKey } from "../../../src/catalog/configuration.ts";
 import type { Clone } from "../upstream/clone.ts";
 import { listEntries, type Value } from "../upstream/review.ts";
 

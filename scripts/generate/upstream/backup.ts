@@ -1,6 +1,6 @@
 /** Compares the newest milvus-backup with the one that the backup job runs. It has no generated table. */
-import { imageOf, releaseOf } from "../../../src/compiler/catalog/images.ts";
-import { isAtLeast } from "../../../src/compiler/catalog/version.ts";
+import { imageOf, releaseOf } from "../../../src/catalog/images.ts";
+import { isAtLeast } from "../../../src/catalog/version.ts";
 import type { Clone } from "./clone.ts";
 import { listEntries, mayLocateData, noUpdate, type Update } from "./review.ts";
 

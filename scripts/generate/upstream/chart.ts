@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isAtLeast } from "../../../src/compiler/catalog/version.ts";
+import { isAtLeast } from "../../../src/catalog/version.ts";
 import { chartsWithKeyEffects } from "../chart/by-hand.ts";
 import {
   type EffectsTable,

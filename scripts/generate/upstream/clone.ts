@@ -1,7 +1,7 @@
 /** Reads the releases of an upstream project from a Git clone, without touching its working tree. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
-import { compareVersions } from "../../../src/compiler/catalog/version.ts";
+import { compareVersions } from "../../../src/catalog/version.ts";
 
 export class Clone {
   readonly folder: string;

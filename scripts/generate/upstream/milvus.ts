@@ -1,13 +1,8 @@
 /** Reads the patches of Milvus that are newer than the table of configuration keys. */
 import { globSync, readFileSync } from "node:fs";
-import { isDefaultImage } from "../../../src/compiler/catalog/images.ts";
-import type { MilvusLine } from "../../../src/compiler/catalog/lines.ts";
-import {
-  isAtLeast,
-  isNewerSeries,
-  lineName,
-  lines,
-} from "../../../src/compiler/catalog/version.ts";
+import { isDefaultImage } from "../../../src/catalog/images.ts";
+import type { MilvusLine } from "../../../src/catalog/lines.ts";
+import { isAtLeast, isNewerSeries, lineName, lines } from "../../../src/catalog/version.ts";
 import { keyTableFile, printKeyTable, readKeyTable } from "../../key-table.mjs";
 import { type KeysOfLine, updateKeys } from "../milvus/keys.ts";
 import { reduced } from "../milvus/release.ts";

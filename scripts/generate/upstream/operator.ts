@@ -1,7 +1,7 @@
 /** Reads the fields of the newest operator's resource. */
 import { readFileSync } from "node:fs";
-import tools from "../../../src/compiler/catalog/tools.json" with { type: "json" };
-import { isAtLeast } from "../../../src/compiler/catalog/version.ts";
+import tools from "../../../src/catalog/tools.json" with { type: "json" };
+import { isAtLeast } from "../../../src/catalog/version.ts";
 import { fileOf, operatorTable } from "../../generate-fields.mjs";
 import type { Clone } from "./clone.ts";
 import { mayLocateData, noUpdate, type Update } from "./review.ts";

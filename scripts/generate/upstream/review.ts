@@ -7,7 +7,7 @@ export const headings = {
   places: "New fields that could locate data. If one does, `diff` must read it:",
   images: "New images and libraries. Read their release notes, and update images.json:",
   restarts: "Chart updates that restart pods. Mention them in CHANGELOG.md:",
-  steps: "Then, as src/compiler/catalog/README.md describes:",
+  steps: "Then, as src/catalog/README.md describes:",
 } as const;
 
 export interface Update {

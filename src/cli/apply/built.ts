@@ -1,11 +1,10 @@
 /** Makes the one cluster that `apply` works on out of a build. */
 
+import { produce } from "../../../targets/shared/produce.ts";
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
-import { produce } from "../../compiler/emit/produce.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import { readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Built } from "../../operate/cluster/built.ts";
 import {
   type FoundDeployment,
@@ -21,6 +20,7 @@ import type { PlannedBuild } from "../../review/guard/plan.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
+import { readEnvFiles } from "../../view/project/env-files.ts";
 import { type Call, UsageError, workspaceOf } from "../command.ts";
 import { requireView } from "./view.ts";
 

@@ -1,8 +1,8 @@
 /** Opens the cluster that `status` and `logs` read. They select it as `apply` does, but need no plan. */
 
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { isKubernetes } from "../../compiler/model/queries.ts";
-import { contextOf, namespaceOf } from "../../compiler/model/target-settings.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { isKubernetes } from "../../ir/queries.ts";
+import { contextOf, namespaceOf } from "../../ir/target-settings.ts";
 import type { ReadableCluster } from "../../operate/apply/status/status.ts";
 import type { Project } from "../../operate/cluster/docker/project.ts";
 import { openListed } from "../../operate/cluster/kubernetes/listing.ts";

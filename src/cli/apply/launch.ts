@@ -1,6 +1,6 @@
 /** Prepares a run of `apply` that upgrade.sh or move.sh has started. */
 
-import { editedReason } from "../../compiler/emit/stamp.ts";
+import { editedReason } from "../../../targets/shared/stamp.ts";
 import {
   contextOf,
   hideRollbackMarker,

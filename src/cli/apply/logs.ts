@@ -3,7 +3,7 @@ import type { Host } from "../../base/host/host.ts";
 import type { Machine, TextReader } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { listed } from "../../base/text/lists.ts";
-import { parseDuration } from "../../compiler/model/quantity.ts";
+import { parseDuration } from "../../ir/quantity.ts";
 import type { ReadableCluster } from "../../operate/apply/status/status.ts";
 import {
   type Component,

@@ -1,4 +1,4 @@
-import { parseDuration } from "../../compiler/model/quantity.ts";
+import { parseDuration } from "../../ir/quantity.ts";
 import { type Call, type Option, targetOption, UsageError } from "../command.ts";
 
 /** These choose the cluster. */

@@ -1,8 +1,8 @@
 /** Makes a build out of the files that a revision has stored, so that `apply` can plan it like any other. */
 
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import { Origins, type Resolved } from "../../compiler/model/origins.ts";
-import type { Allowance } from "../../compiler/model/schema.ts";
+import { readStamp } from "../../../targets/shared/stamp.ts";
+import { Origins, type Resolved } from "../../ir/origins.ts";
+import type { Allowance } from "../../ir/schema.ts";
 import { singleUseCodes } from "../../operate/apply/record/allows.ts";
 import { type RevisionFiles, restoreTrees } from "../../operate/apply/record/archive.ts";
 import type { Built } from "../../operate/cluster/built.ts";
@@ -80,7 +80,7 @@ async function restoreCluster(
       `that revision is for the target \`${target}\`, not for \`${built.view.target}\``,
     );
 
-  const { readIr } = await import("../../compiler/compat/read-ir.ts");
+  const { readIr } = await import("../../review/ir-files/read-ir.ts");
   const text = JSON.stringify({ irVersion: 1, deployments: [stored] });
   const [read] = readIr({ name: "revision.json", text }).resolved;
   if (read === undefined) throw new Failure(unreadable);

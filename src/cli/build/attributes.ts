@@ -1,6 +1,6 @@
 /** Gives the output of an import the .gitattributes that a build would write. */
 import type { Host } from "../../base/host/host.ts";
-import { checkServicesName } from "../../compiler/model/service-names.ts";
+import { checkServicesName } from "../../ir/service-names.ts";
 import { attributesFor } from "../../review/guard/line-ends.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { writeAll } from "../write.ts";

@@ -1,10 +1,10 @@
 /** Keeps the data folders of Compose, and the ports of one machine, out of Git. */
 import { withoutMonitor } from "../../base/host/git-command.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import { dataSettingsOf, within } from "../../compiler/model/target-settings.ts";
-import { backedPlacesOf } from "../../compiler/model/volume-options.ts";
-import { findLine, patternOf, withPatterns } from "../../compiler/project/gitignore.ts";
+import { findLine, patternOf, withPatterns } from "../../base/text/gitignore.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import { dataSettingsOf, within } from "../../ir/target-settings.ts";
+import { backedPlacesOf } from "../../ir/volume-options.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf, isInside, topOf } from "../../review/repository/files/sources.ts";

@@ -1,15 +1,16 @@
 /** Writes the files of a build, or shows how they differ from those in the folder. */
+
+import { editedReason, readStamp } from "../../../targets/shared/stamp.ts";
 import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import { masked } from "../../base/diagnostics/secrets/hide.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
 import { counted, listed, uniqueBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { unifiedDifference } from "../../base/text/unified-diff.ts";
-import { editedReason, readStamp } from "../../compiler/emit/stamp.ts";
-import { asYaml } from "../../compiler/read/yaml.ts";
 import { type FileState, isChange } from "../../review/guard/file-states.ts";
 import { folderText, isYamlName } from "../../review/repository/files/folders.ts";
 import { isInside } from "../../review/repository/files/sources.ts";
+import { asYaml } from "../../view/yaml.ts";
 import { isInHook } from "../command.ts";
 import { writeAll } from "../write.ts";
 

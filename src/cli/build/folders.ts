@@ -1,8 +1,8 @@
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import type { Host } from "../../base/host/host.ts";
 import { shellWord } from "../../base/text/shell.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
 import { mayNeedPins } from "../../review/changes/migrations/releases.ts";
 import { buildCommand } from "../../review/changes/shell.ts";
 import { isChange } from "../../review/guard/file-states.ts";

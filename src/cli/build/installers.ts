@@ -2,7 +2,7 @@
 
 import { listEntries } from "../../base/host/entries.ts";
 import type { Host } from "../../base/host/host.ts";
-import type { GitOpsTool } from "../../compiler/model/gitops.ts";
+import type { GitOpsTool } from "../../ir/gitops.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 
 const kindOfInstaller = /^kind: *["']?(?:Application|HelmRelease|Kustomization)\b/m;

@@ -1,17 +1,16 @@
 /** Ends a build with what the user does next. Each target knows its own steps. */
 
+import { describeSize } from "../../../targets/shared/produce.ts";
+import { wideLabel } from "../../../targets/shared/steps.ts";
 import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import type { Host } from "../../base/host/host.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import { stepsFileName } from "../../compiler/emit/artifact.ts";
-import { describeSize } from "../../compiler/emit/produce.ts";
-import { wideLabel } from "../../compiler/emit/steps.ts";
-import type { Target } from "../../compiler/emit/target.ts";
-import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { isKubernetes, isMilvus } from "../../compiler/model/queries.ts";
-import { formatCores, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
-import { joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
+import { stepsFileName } from "../../compiler/artifact.ts";
+import type { Target } from "../../compiler/target.ts";
+import { type GitOpsTool, gitOpsOf } from "../../ir/gitops.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { isKubernetes, isMilvus } from "../../ir/queries.ts";
+import { formatCores, sizeOf, spellOutSize } from "../../ir/size.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { stepsOfApply } from "../../review/changes/guards.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
@@ -20,6 +19,7 @@ import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
+import { joinEnvFiles, readEnvFiles } from "../../view/project/env-files.ts";
 import type { Call } from "../command.ts";
 import { defaultPrograms } from "../selection.ts";
 import { findInstallerNear } from "./installers.ts";

@@ -1,8 +1,9 @@
 /** The programs that `build --check` compares with their output if the user names none. */
+
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { askGitIfPresent, recordsIn } from "../../base/host/git-command.ts";
 import type { Host } from "../../base/host/host.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
 import { destinationsOf } from "../../review/guard/destinations.ts";
 import { compile } from "../../review/programs.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";

@@ -21,7 +21,7 @@ export async function writeOutput(
   host.writeOutput(main.text, "file");
 
   // The header has scrolled away, or gone into a pipe.
-  const { accessLine } = await import("../../compiler/emit/reach/lines.ts");
+  const { accessLine } = await import("../../../targets/shared/reach/lines.ts");
   const { resolved, target } = output;
   const others = rest.map(({ path }) => path).join(", ");
   const files =

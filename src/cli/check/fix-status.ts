@@ -2,8 +2,8 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type FixStatus, optionsFor, skippedStatus } from "../../base/diagnostics/render/fixes.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
 import { type CheckOptions, fix as fixSources } from "../../index.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import type { Call } from "../command.ts";
 
 /** A trial compiles the files several times. With more characters than this, `check` promises nothing. */

@@ -1,8 +1,5 @@
 /** Names the two ways to a program for production, below the findings that a patch would fix. */
-import {
-  isInProductionPatch,
-  namesOtherEnvironment,
-} from "../../compiler/rules/production-patch.ts";
+import { isInProductionPatch, namesOtherEnvironment } from "../../advice/rules/production-patch.ts";
 import type { CheckOutcome } from "../../review/check/check.ts";
 import type { Call } from "../command.ts";
 

@@ -7,8 +7,8 @@ import {
   type Harm,
 } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
 import { check as checkSources } from "../../index.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
 import type { ComparedOutcome } from "../../review/check/changes.ts";
 import { type Compile, type CompiledPrograms, checkPaths } from "../../review/check/check.ts";

@@ -1,8 +1,8 @@
 /** `milvusc compare`: shows two clusters side by side. */
-import { compareSides, type Side } from "../../compiler/graph/comparison.ts";
-import { comparisonMarkdown, comparisonText } from "../../compiler/graph/comparison-text.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { deployedBy, isKubernetes } from "../../compiler/model/queries.ts";
+import { compareSides, type Side } from "../../advice/diagram/comparison.ts";
+import { comparisonMarkdown, comparisonText } from "../../advice/diagram/comparison-text.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { deployedBy, isKubernetes } from "../../ir/queries.ts";
 import {
   type Call,
   type Command,

@@ -1,7 +1,7 @@
 /** `milvusc explain`: describes statements, diagnostic codes and the origins of values, and prints the manual. */
 
 import type { Reading } from "../../base/host/host.ts";
-import { productNames } from "../../compiler/catalog/products.ts";
+import { productNames } from "../../catalog/products.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
 import { explainWithdrawnImage } from "../explain/image.ts";

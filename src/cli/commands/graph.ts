@@ -1,14 +1,15 @@
 /** `milvusc graph`: shows components, their connections and their start order. */
-import type { Target } from "../../compiler/emit/target.ts";
-import { graphDot } from "../../compiler/graph/dot.ts";
-import { type Deployed, type Graph, graphOf } from "../../compiler/graph/graph.ts";
-import { graphMermaid } from "../../compiler/graph/mermaid.ts";
-import { pictureOf } from "../../compiler/graph/picture/picture.ts";
-import { pictureSvg } from "../../compiler/graph/picture/svg.ts";
-import { graphText } from "../../compiler/graph/text.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { deployedBy, isKubernetes } from "../../compiler/model/queries.ts";
-import { findOwnTarget } from "../../compiler/model/target-choice.ts";
+
+import { graphDot } from "../../advice/diagram/dot.ts";
+import { type Deployed, type Graph, graphOf } from "../../advice/diagram/graph.ts";
+import { graphMermaid } from "../../advice/diagram/mermaid.ts";
+import { pictureOf } from "../../advice/diagram/picture/picture.ts";
+import { pictureSvg } from "../../advice/diagram/picture/svg.ts";
+import { graphText } from "../../advice/diagram/text.ts";
+import type { Target } from "../../compiler/target.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { deployedBy, isKubernetes } from "../../ir/queries.ts";
+import { findOwnTarget } from "../../ir/target-choice.ts";
 import { withDeployedNetworks } from "../../review/programs.ts";
 import { targetEntries } from "../../review/targets.ts";
 import {

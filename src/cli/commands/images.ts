@@ -1,21 +1,16 @@
 /** `milvusc images`: lists the container images of clusters. */
 
+import { imagesOf } from "../../../targets/shared/emitted.ts";
+import { printYaml } from "../../../targets/shared/yaml.ts";
 import { hasErrors, isError } from "../../base/diagnostics/diagnostic.ts";
 import { compareText, listed, uniqueBy } from "../../base/text/lists.ts";
-import type { Yaml } from "../../compiler/emit/artifact.ts";
-import { imagesOf } from "../../compiler/emit/emitted.ts";
-import type { Target } from "../../compiler/emit/target.ts";
-import { printYaml } from "../../compiler/emit/yaml.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { hasOwnSettings } from "../../compiler/model/own-values.ts";
-import {
-  dockerHub,
-  redirected,
-  splitRegistry,
-  withRegistry,
-} from "../../compiler/model/registry.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
+import type { Yaml } from "../../compiler/artifact.ts";
+import type { Target } from "../../compiler/target.ts";
 import { type Built, build } from "../../index.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { hasOwnSettings } from "../../ir/own-values.ts";
+import { dockerHub, redirected, splitRegistry, withRegistry } from "../../ir/registry.ts";
+import type { Deployment } from "../../ir/schema.ts";
 import type { OwnImages } from "../../review/merged/images.ts";
 import { loadTargets } from "../../review/programs.ts";
 import { Sources } from "../../review/repository/files/sources.ts";

@@ -1,5 +1,6 @@
 /** `milvusc upgrade`: prints the steps for upgrading to another Milvus version. */
 
+import { isWrittenAt, readStamp } from "../../../targets/shared/stamp.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import { textOfSpan } from "../../base/text/source.ts";
@@ -12,10 +13,9 @@ import {
   lines,
   readVersion,
   stableVersion,
-} from "../../compiler/catalog/version.ts";
-import { isWrittenAt, readStamp } from "../../compiler/emit/stamp.ts";
-import { gitOpsOf } from "../../compiler/model/gitops.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
+} from "../../catalog/version.ts";
+import { gitOpsOf } from "../../ir/gitops.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import { adviseCommand, repeatChoice } from "../../operate/cluster/advice.ts";
 import { findOutputFolder } from "../../operate/cluster/folder.ts";
 import { scriptName } from "../../operate/scripts/upgrade/commands.ts";

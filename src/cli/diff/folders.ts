@@ -2,7 +2,6 @@
 
 import { createGitTree } from "../../base/host/git.ts";
 import type { ListedCommit } from "../../base/host/host.ts";
-import { mentionsMilvus } from "../../compiler/read/find/signs.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { originalsIn, snapshotsIn } from "../../review/changes/files/folder.ts";
 import { sideOf } from "../../review/changes/files/snapshot.ts";
@@ -12,6 +11,7 @@ import { folderText, readFolder } from "../../review/repository/files/folders.ts
 import { type Compared, compare } from "../../review/repository/pairs/compare.ts";
 import { compareAll, findAll, type Outcome } from "../../review/repository/pipeline.ts";
 import type { Session } from "../../review/repository/session.ts";
+import { mentionsMilvus } from "../../view/find/signs.ts";
 import type { Call } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
 import {

@@ -1,9 +1,9 @@
 /** For `diff` of two programs: finds the folder of their Compose output, whose `.env` and override file count. */
 
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import type { GitHost } from "../../base/host/git.ts";
 import type { Files } from "../../base/host/host.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import type { YamlFolder } from "../../review/changes/files/snapshot.ts";
 import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";

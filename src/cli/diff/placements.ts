@@ -2,8 +2,8 @@
 
 import type { GitHost } from "../../base/host/git.ts";
 import type { Files } from "../../base/host/host.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { outOf } from "../../compiler/model/target-settings.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { outOf } from "../../ir/target-settings.ts";
 import type { OutputPlacement } from "../../review/changes/files/versions.ts";
 import { destinationsOf, fileOf, fromHere } from "../../review/guard/destinations.ts";
 import { folderWith } from "../../review/repository/files/folders.ts";

@@ -1,12 +1,12 @@
 /** The two flags with which `doctor` does more than an anonymous reader: `--token-env` and `--write`. */
 
 import { listed } from "../../base/text/lists.ts";
-import type { View } from "../../compiler/read/view.ts";
 import type { Observations, Write } from "../../operate/cluster/observations/observations.ts";
 import { identityOf } from "../../operate/cluster/system.ts";
 import { analyse, obstacleToWrite } from "../../operate/doctor/analyse.ts";
 import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
 import { tryWrite } from "../../operate/doctor/collect/inside/try-write.ts";
+import type { View } from "../../view/view.ts";
 import { type Call, UsageError } from "../command.ts";
 
 /** No message repeats the value of the flag: somebody may have put the token itself there. */

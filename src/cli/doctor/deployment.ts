@@ -1,10 +1,10 @@
 /** Finds the files of the deployment that `doctor` is to look at, from its operands. */
 
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import { findOwnTarget } from "../../compiler/model/target-choice.ts";
-import { contextOf } from "../../compiler/model/target-settings.ts";
 import { build } from "../../index.ts";
+import { findOwnTarget } from "../../ir/target-choice.ts";
+import { contextOf } from "../../ir/target-settings.ts";
 import {
   type FoundDeployment,
   readDeployment,

@@ -1,10 +1,10 @@
 /** Leads from emitted files back to their program, which has the goal, and lets a remedy be `milvusc apply`. */
 
+import { readStamp, type Stamp } from "../../../targets/shared/stamp.ts";
 import { listed } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import { readStamp, type Stamp } from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
 import { build } from "../../index.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import type { Files } from "../../operate/cluster/observations/observations.ts";
 import { goalOf } from "../../operate/cluster/observations/placement.ts";
 import type { ProgramFacts } from "../../operate/doctor/observe.ts";

@@ -1,28 +1,18 @@
 /** The calculation that `milvusc explain` shows below a workload, and below a size that follows from it. */
 import { type PrettyStyle, wrap } from "../../base/diagnostics/render/style.ts";
-import { describeSaving, spareBuildersOf } from "../../compiler/catalog/sizing/builders.ts";
+import { describeSaving, spareBuildersOf } from "../../catalog/sizing/builders.ts";
 import {
   deploymentLoadOf,
   memoryOfNode,
   roomForCopy,
   valuesOf,
-} from "../../compiler/catalog/sizing/copies.ts";
-import {
-  footprintOf,
-  formatCount,
-  formatGib,
-  toolMargin,
-} from "../../compiler/catalog/sizing/footprint.ts";
-import {
-  loaderLimits,
-  loadOf,
-  memoryFor,
-  overheadBytes,
-} from "../../compiler/catalog/sizing/load.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { formatAmount } from "../../compiler/model/quantity.ts";
-import { workloadsOf } from "../../compiler/model/queries.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
+} from "../../catalog/sizing/copies.ts";
+import { footprintOf, formatCount, formatGib, toolMargin } from "../../catalog/sizing/footprint.ts";
+import { loaderLimits, loadOf, memoryFor, overheadBytes } from "../../catalog/sizing/load.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { formatAmount } from "../../ir/quantity.ts";
+import { workloadsOf } from "../../ir/queries.ts";
+import type { Deployment } from "../../ir/schema.ts";
 
 const sizeSettings = [undefined, "replicas", "cpu", "memory"];
 

@@ -1,7 +1,7 @@
 /** Words an error of a client, and tells it from the same words in Milvus' own log. */
 
-import { clientErrors } from "../../compiler/catalog/clients/errors.ts";
-import type { ClientMatch } from "../../compiler/catalog/clients/match.ts";
+import { clientErrors } from "../../catalog/clients/errors.ts";
+import type { ClientMatch } from "../../catalog/clients/match.ts";
 
 export const applicationAdvice =
   "`milvusc doctor` checks each application container and tells you what to change. See the codes " +

@@ -1,7 +1,7 @@
 import { environments } from "../../../grammar/vocabulary.ts";
 import { removedCodes, renamedCodes } from "../../base/diagnostics/migrations/former-codes.ts";
 import { markedDifference } from "../../base/text/unified-diff.ts";
-import { signatures } from "../../compiler/catalog/signatures.ts";
+import { signatures } from "../../catalog/signatures.ts";
 import { type RefusalKind, refusalKinds } from "../../operate/apply/codes/index.ts";
 import { allChanges } from "../../operate/codes.ts";
 import type { SystemRule } from "../../operate/doctor/rule.ts";

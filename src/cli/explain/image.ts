@@ -1,6 +1,6 @@
 /** Explains a withdrawn image, by its name or by a line in which Docker or a node refuses to pull it. */
-import { hasRelease } from "../../compiler/catalog/stores/store-releases.ts";
-import { adviseSuccessor, findWithdrawal } from "../../compiler/catalog/stores/withdrawn-images.ts";
+import { hasRelease } from "../../catalog/stores/store-releases.ts";
+import { adviseSuccessor, findWithdrawal } from "../../catalog/stores/withdrawn-images.ts";
 
 const refusal = /pull|denied|unauthorized|not found|manifest|resolve|no such image/i;
 

@@ -1,6 +1,6 @@
 /** Explains a pasted line of a log or error of a client, by the texts of Milvus' errors and of the doctor. */
-import { findClientError } from "../../compiler/catalog/clients/match.ts";
-import { harmlessTexts, signatures } from "../../compiler/catalog/signatures.ts";
+import { findClientError } from "../../catalog/clients/match.ts";
+import { harmlessTexts, signatures } from "../../catalog/signatures.ts";
 import { systemRules } from "../../operate/doctor/rules/index.ts";
 import { applicationAdvice, describeClientError, whoseError } from "./client-errors.ts";
 import { explainCode } from "./code.ts";

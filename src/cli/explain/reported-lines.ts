@@ -1,5 +1,5 @@
 /** Lines that users often report, but from which the doctor cannot choose a remedy. */
-import { minioWithoutFiles } from "../../compiler/catalog/stores/store-releases.ts";
+import { minioWithoutFiles } from "../../catalog/stores/store-releases.ts";
 
 export interface ReportedLine {
   readonly text: string;

@@ -3,7 +3,7 @@
  * segcore.go, the loader and the checks of parameters), of Knowhere (include/knowhere/expected.h), and of gRPC.
  */
 
-import errors from "../../compiler/catalog/request-errors.json" with { type: "json" };
+import errors from "../../catalog/request-errors.json" with { type: "json" };
 import type { ReportedLine } from "./reported-lines.ts";
 
 /**

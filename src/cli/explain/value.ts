@@ -6,9 +6,7 @@ import type { PrettyStyle } from "../../base/diagnostics/render/style.ts";
 import { inMasked } from "../../base/diagnostics/secrets/hide.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
-import { lineOf } from "../../compiler/catalog/version.ts";
-import type { IrPath, Resolved } from "../../compiler/model/origins.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
+import { lineOf } from "../../catalog/version.ts";
 import {
   allValues,
   componentValues,
@@ -16,6 +14,8 @@ import {
   shownValue,
   valuesAt,
 } from "../../editor/values.ts";
+import type { IrPath, Resolved } from "../../ir/origins.ts";
+import type { Deployment } from "../../ir/schema.ts";
 import { phaseOf } from "../../review/program-codes.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, exitCodes, UsageError } from "../command.ts";

@@ -5,9 +5,9 @@ import { recordsIn, withoutMonitor } from "../../base/host/git-command.ts";
 import type { Host } from "../../base/host/host.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { listMainFilesAbove } from "../../compiler/project/candidates.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import type { Checkout } from "../../review/import/importer.ts";
+import { listMainFilesAbove } from "../../review/includers/candidates.ts";
 import { Projects } from "../../review/repository/files/projects.ts";
 
 /** `folder` is the absolute folder of the imported file. Git is asked only when an answer is needed. */

@@ -2,7 +2,6 @@
 
 import { pathWord } from "../../base/text/shell.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Given } from "../../compiler/read/view.ts";
 import { version } from "../../index.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
 import { outValue, realFolder } from "../../review/guard/destinations.ts";
@@ -12,6 +11,7 @@ import { startedTogether } from "../../review/repository/deployments/variants.ts
 import { folderWith } from "../../review/repository/files/folders.ts";
 import { contentOf, Sources } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
+import type { Given } from "../../view/view.ts";
 import { type Call, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
 import { givenOf } from "../given.ts";

@@ -1,6 +1,7 @@
 /** What the preview panel of an editor asks the language server, and its answer. Both sides import these types. */
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import type { Theme } from "../../compiler/graph/picture/colours.ts";
+
+import type { Theme } from "../../advice/diagram/picture/colours.ts";
+import type { OutputFile } from "../../compiler/artifact.ts";
 
 export interface PreviewParams {
   readonly textDocument: { readonly uri: string };

@@ -3,24 +3,24 @@
 import { type Entries, type Entry, type Form, own } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { roleStatement, statements } from "../../../grammar/vocabulary.ts";
+import { withExactFix } from "../../advice/guesses/exact-fix.ts";
+import { readGuess, withClosers, withoutFutileFixes } from "../../advice/guesses/guess.ts";
+import { withLastHelp } from "../../advice/guesses/last-help.ts";
+import type { Attempt } from "../../advice/guesses/report.ts";
+import { withWholeHelp } from "../../advice/guesses/whole-help.ts";
 import { createReport } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
 import { once } from "../../base/text/once.ts";
 import { joinSpans, type Span } from "../../base/text/source.ts";
-import { isUndeployable, roleNames } from "../catalog/products.ts";
+import { isUndeployable, roleNames } from "../../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
 import { hasSkippedWords } from "../syntax/find.ts";
 import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } from "./bound.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
-import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
 import { matchForms, withoutNotInherited } from "./forms.ts";
-import { withExactFix } from "./guesses/exact-fix.ts";
-import { readGuess, withClosers, withoutFutileFixes } from "./guesses/guess.ts";
-import { withLastHelp } from "./guesses/last-help.ts";
-import type { Attempt } from "./guesses/report.ts";
-import { withWholeHelp } from "./guesses/whole-help.ts";
 import { keyOf } from "./inherit.ts";
+import { surroundingsIn } from "./question.ts";
 import { addStatement } from "./repeats.ts";
 import {
   type ExpectedArgument,

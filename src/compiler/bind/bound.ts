@@ -3,9 +3,9 @@
 import { type Entries, type Entry, type Form, own, type Spelt } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
 import type { Span } from "../../base/text/source.ts";
-import type { ParentCount } from "../model/origins.ts";
+import type { ParentCount } from "../../ir/origins.ts";
 import type * as ast from "../syntax/ast.ts";
-import type { StatementContext } from "./dictionary/question.ts";
+import type { StatementContext } from "./question.ts";
 
 /** The names allowed in a cluster's body or in a block. */
 export interface Scope {

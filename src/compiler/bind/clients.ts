@@ -1,7 +1,7 @@
 /** Decides whether a further `clients` admits another group, or adds settings to an earlier one. */
 
 import { unsafeFix } from "../../base/diagnostics/define.ts";
-import { clientsKey } from "../model/clients.ts";
+import { clientsKey } from "../../ir/clients.ts";
 import { addToBlock } from "../syntax/edit.ts";
 import { type Body, type Bound, entriesOf, hasWord, textArgument, valuesOf } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";

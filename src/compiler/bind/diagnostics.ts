@@ -1,5 +1,5 @@
 /**
- * Diagnostic codes for wrong names, types and references. Checks of the resolved deployment are in src/compiler/rules.
+ * Diagnostic codes for wrong names, types and references. Checks of the resolved deployment are in src/advice/rules.
  */
 import { defineCodes, message, type Report } from "../../base/diagnostics/define.ts";
 

@@ -1,9 +1,9 @@
 /** Parses and validates argument values, with one reader per argument type. */
 import type { ArgumentType } from "../../../grammar/arguments.ts";
-import { componentNames } from "../catalog/products.ts";
-import { parseAmount, parseBytes, parseCpu, parseDuration } from "../model/quantity.ts";
-import { longestPause } from "../model/schedule.ts";
-import { keyPath } from "../model/value-keys.ts";
+import { componentNames } from "../../catalog/products.ts";
+import { parseAmount, parseBytes, parseCpu, parseDuration } from "../../ir/quantity.ts";
+import { longestPause } from "../../ir/schedule.ts";
+import { keyPath } from "../../ir/value-keys.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Value } from "./bound.ts";
 

@@ -1,8 +1,8 @@
 /** Decides which statements repeat or override each other, and merges a cluster with its parent. */
 
-import { groupRoles, nameInGroup } from "../catalog/milvus/groups.ts";
-import { exposableEndpoints, productOf } from "../catalog/products.ts";
-import type { ParentCount } from "../model/origins.ts";
+import { groupRoles, nameInGroup } from "../../catalog/milvus/groups.ts";
+import { exposableEndpoints, productOf } from "../../catalog/products.ts";
+import type { ParentCount } from "../../ir/origins.ts";
 import {
   argumentOf,
   type Body,

@@ -1,8 +1,8 @@
 /** Adapts what a cluster inherits to its mode, so that one template serves standalone and distributed clusters. */
 
 import { uniqueBy } from "../../base/text/lists.ts";
-import { withoutGroup } from "../catalog/milvus/groups.ts";
-import { roleNames } from "../catalog/products.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
+import { roleNames } from "../../catalog/products.ts";
 import {
   type Body,
   type Bound,

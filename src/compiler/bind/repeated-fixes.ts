@@ -6,7 +6,7 @@ import type { Diagnostic, Edit, Fix } from "../../base/diagnostics/diagnostic.ts
 import { applyEdits } from "../../base/diagnostics/fix.ts";
 import { once } from "../../base/text/once.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
-import { componentNames } from "../catalog/products.ts";
+import { componentNames } from "../../catalog/products.ts";
 import { clusterAt, withBlock } from "../syntax/find.ts";
 import { removal } from "../syntax/remove.ts";
 import { bind } from "./bind.ts";

@@ -2,6 +2,8 @@
  * Completes a help such as "Write `querynode x4`" if the program has another value for that setting. Added beside it,
  * the statement would be an error. That depends on the program, so the text of a rule cannot say it.
  */
+
+import { nested } from "../../advice/dictionary/term.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { listed } from "../../base/text/lists.ts";
@@ -10,7 +12,6 @@ import { clusterAt, type Located, locate } from "../syntax/find.ts";
 import { documentOf } from "../syntax/parse.ts";
 import { bind, bindCluster } from "./bind.ts";
 import type { Body, Bound } from "./bound.ts";
-import { nested } from "./dictionary/term.ts";
 import { findReplaced } from "./repeats.ts";
 
 /** No block takes these, and an error in each block around the diagnostic would be slow to make. */

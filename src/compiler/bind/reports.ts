@@ -4,23 +4,23 @@ import { argumentTypes } from "../../../grammar/arguments.ts";
 import { argumentsOf } from "../../../grammar/describe.ts";
 import type { Argument, Entry } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
+import { adviseOnArguments } from "../../advice/dictionary/arguments.ts";
+import { zeroReplicas } from "../../advice/dictionary/topics/sizes.ts";
+import { shapes } from "../../advice/dictionary/topics/topic.ts";
 import { nearestFix, unsafeFix, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { type Suggestion, suggest } from "../../base/diagnostics/suggest.ts";
 import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
-import { roleNames } from "../catalog/products.ts";
+import { roleNames } from "../../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
 import { asciiOf } from "../syntax/full-width.ts";
 import { quoted } from "../syntax/tokens.ts";
+import { correctAddresses, exampleAddress } from "./addresses.ts";
 import type { BindReport } from "./diagnostics.ts";
-import { correctAddresses, exampleAddress } from "./dictionary/addresses.ts";
-import { adviseOnArguments } from "./dictionary/arguments.ts";
-import { ownValues } from "./dictionary/question.ts";
-import { zeroReplicas } from "./dictionary/topics/sizes.ts";
-import { shapes } from "./dictionary/topics/topic.ts";
 import { isName, types } from "./evaluate.ts";
 import { describeForms, describeUsages, listChoices, type matchForms } from "./forms.ts";
 import { literalKafkaUser } from "./hints.ts";
+import { ownValues } from "./question.ts";
 
 /** The arguments and block of one statement, such as `minio(4) { … }` in `storage etcd, minio(4) { … }`. */
 export interface Group {

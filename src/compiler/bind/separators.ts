@@ -5,7 +5,7 @@
 import type { Entry } from "../../../grammar/entry.ts";
 import { adding, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
 import { joinSpans, spanOf, textOfSpan } from "../../base/text/source.ts";
-import { componentNames, productNames } from "../catalog/products.ts";
+import { componentNames, productNames } from "../../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
 import { lookUp, type Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";

@@ -1,6 +1,6 @@
 /** Finds the templates that no rule has seen: their mode may have been forgotten. */
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Resolved } from "../model/origins.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import { documentOf } from "../syntax/parse.ts";
 
 /** Returns the clusters without a mode that nothing extends. A shared file may offer more than is used. */

@@ -2,22 +2,22 @@
 
 import { type Entry, own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
+import { nearestWord, translate } from "../../advice/dictionary/index.ts";
 import type { Advice } from "../../base/diagnostics/advice.ts";
 import { nearestFix, safeFix, tentative, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { type Suggestion, suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
-import { productNames, roleNames } from "../catalog/products.ts";
-import { lineName, stableVersion } from "../catalog/version.ts";
+import { productNames, roleNames } from "../../catalog/products.ts";
+import { lineName, stableVersion } from "../../catalog/version.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
-import { nearestWord, translate } from "./dictionary/index.ts";
-import { describeKeysWith } from "./dictionary/milvus-keys.ts";
-import { blockKindOf, innerEntries, type StatementContext } from "./dictionary/question.ts";
 import { matchForms } from "./forms.ts";
 import { otherNames, otherTargets, webUiHint, webUiName } from "./hints.ts";
+import { describeKeysWith } from "./milvus-keys.ts";
+import { blockKindOf, innerEntries, type StatementContext } from "./question.ts";
 
 export function reportUnknown(report: BindReport, written: ast.Entry, scope: Scope): void {
   const { text, span } = written.name;

@@ -1,11 +1,11 @@
 /** Reads the `after` settings, which add to the start order of the catalog. */
 
 import { writeFix } from "../../base/diagnostics/define.ts";
+import type { RoleName } from "../../catalog/lines.ts";
+import { productOf } from "../../catalog/products.ts";
+import { waitPath } from "../../ir/origins.ts";
+import type { Component, Dependency, StartDependency } from "../../ir/schema.ts";
 import { type Body, type BoundValue, enabled, valuesOf } from "../bind/bound.ts";
-import type { RoleName } from "../catalog/lines.ts";
-import { productOf } from "../catalog/products.ts";
-import { waitPath } from "../model/origins.ts";
-import type { Component, Dependency, StartDependency } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 import { findComponents, reportUnknownComponent } from "./networks.ts";
 

@@ -4,6 +4,9 @@ import { nearestFix } from "../../base/diagnostics/define.ts";
 import { isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { compareText } from "../../base/text/lists.ts";
+import { assumptions } from "../../ir/assumptions.ts";
+import { allowancePath, allowedCodePath } from "../../ir/origins.ts";
+import type { Allowance, Component, Deployment, TargetSetting } from "../../ir/schema.ts";
 import {
   argumentOf,
   type Bound,
@@ -13,9 +16,6 @@ import {
   valuesOf,
 } from "../bind/bound.ts";
 import { meansUnmanagedRoot } from "../bind/not-inherited.ts";
-import { assumptions } from "../model/assumptions.ts";
-import { allowancePath, allowedCodePath } from "../model/origins.ts";
-import type { Allowance, Component, Deployment, TargetSetting } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 import { findComponents, memberNames } from "./networks.ts";
 import { valueText } from "./secrets.ts";

@@ -2,16 +2,13 @@
 
 import { describeForm } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
+import { certificateNote } from "../../advice/dictionary/placeholders.ts";
 import { dataWarnings } from "../../base/diagnostics/data-warnings.ts";
 import { createReport, type Report, writeFix } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
-import { argumentOf, type Bound, entriesOf, lacks, textArgument, wordOf } from "../bind/bound.ts";
-import { bindCodes } from "../bind/diagnostics.ts";
-import { certificateNote } from "../bind/dictionary/placeholders.ts";
-import type { BoundCluster } from "../bind/program.ts";
-import type { DependencyKind, SelectedDependency } from "../catalog/catalog.ts";
-import type { MilvusLine, Mode } from "../catalog/lines.ts";
+import type { DependencyKind, SelectedDependency } from "../../catalog/catalog.ts";
+import type { MilvusLine, Mode } from "../../catalog/lines.ts";
 import {
   findLine,
   isNewerSeries,
@@ -21,9 +18,12 @@ import {
   readPrerelease,
   readVersion,
   stableVersion,
-} from "../catalog/version.ts";
-import { allowedFindingPath, Origins } from "../model/origins.ts";
-import type { Deployment, Secret } from "../model/schema.ts";
+} from "../../catalog/version.ts";
+import { allowedFindingPath, Origins } from "../../ir/origins.ts";
+import type { Deployment, Secret } from "../../ir/schema.ts";
+import { argumentOf, type Bound, entriesOf, lacks, textArgument, wordOf } from "../bind/bound.ts";
+import { bindCodes } from "../bind/diagnostics.ts";
+import type { BoundCluster } from "../bind/program.ts";
 
 export interface DeployContext {
   readonly cluster: BoundCluster;

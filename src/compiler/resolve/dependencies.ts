@@ -5,6 +5,17 @@ import { nearestFix, safeFix, unsafeFix, using } from "../../base/diagnostics/de
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
+import type {
+  DependencyKind,
+  ExternalChoice,
+  Product,
+  SelectedDependency,
+} from "../../catalog/catalog.ts";
+import { componentNames, productOf, products } from "../../catalog/products.ts";
+import { helpForOtherStore } from "../../catalog/stores/other-stores.ts";
+import { findUnsafeLogStore } from "../../catalog/stores/woodpecker-log.ts";
+import { clientLogins } from "../../catalog/variables.ts";
+import type { Dependency } from "../../ir/schema.ts";
 import {
   argumentOf,
   type Bound,
@@ -17,17 +28,6 @@ import {
   textArgument,
   wordOf,
 } from "../bind/bound.ts";
-import type {
-  DependencyKind,
-  ExternalChoice,
-  Product,
-  SelectedDependency,
-} from "../catalog/catalog.ts";
-import { componentNames, productOf, products } from "../catalog/products.ts";
-import { helpForOtherStore } from "../catalog/stores/other-stores.ts";
-import { findUnsafeLogStore } from "../catalog/stores/woodpecker-log.ts";
-import { clientLogins } from "../catalog/variables.ts";
-import type { Dependency } from "../model/schema.ts";
 import { removal } from "../syntax/remove.ts";
 import { type BoundDependency, type DeployContext, requireSetting } from "./context.ts";
 import { withRootPath } from "./root-path.ts";

@@ -3,9 +3,6 @@
 import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
 import type { FileKey, Span } from "../../base/text/source.ts";
-import { argumentOf, type Body, enabled, hasWord, numberOf, textArgument } from "../bind/bound.ts";
-import { printOwnChoices } from "../bind/not-inherited.ts";
-import type { BoundCluster } from "../bind/program.ts";
 import type {
   ClusterContext,
   DependencyKind,
@@ -14,19 +11,22 @@ import type {
   PlannedComponent,
   Product,
   SelectedDependency,
-} from "../catalog/catalog.ts";
-import { backupStore } from "../catalog/components/backup.ts";
-import { dataNamesOf, valuesByKey } from "../catalog/data-names.ts";
-import { imageOf } from "../catalog/images.ts";
-import { functionProviders } from "../catalog/keys/functions.ts";
-import { configuredServices, proxyToObjects } from "../catalog/keys/needs.ts";
-import { keyValues } from "../catalog/keys/values.ts";
-import { autoscaledRoleSizes, defaultRoleSizes, planMilvus } from "../catalog/milvus/milvus.ts";
-import { waitsFor } from "../catalog/processes.ts";
-import { productOf } from "../catalog/products.ts";
-import type { Resolved } from "../model/origins.ts";
-import { redirected } from "../model/registry.ts";
-import type { Component, Connection, Deployment } from "../model/schema.ts";
+} from "../../catalog/catalog.ts";
+import { backupStore } from "../../catalog/components/backup.ts";
+import { dataNamesOf, valuesByKey } from "../../catalog/data-names.ts";
+import { imageOf } from "../../catalog/images.ts";
+import { functionProviders } from "../../catalog/keys/functions.ts";
+import { configuredServices, proxyToObjects } from "../../catalog/keys/needs.ts";
+import { keyValues } from "../../catalog/keys/values.ts";
+import { autoscaledRoleSizes, defaultRoleSizes, planMilvus } from "../../catalog/milvus/milvus.ts";
+import { waitsFor } from "../../catalog/processes.ts";
+import { productOf } from "../../catalog/products.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { redirected } from "../../ir/registry.ts";
+import type { Component, Connection, Deployment } from "../../ir/schema.ts";
+import { argumentOf, type Body, enabled, hasWord, numberOf, textArgument } from "../bind/bound.ts";
+import { printOwnChoices } from "../bind/not-inherited.ts";
+import type { BoundCluster } from "../bind/program.ts";
 import { readAfter } from "./after.ts";
 import { allowances, targetSettings } from "./blocks.ts";
 import { type Configured, configure, readKeys, textsByKey } from "./config/configure.ts";

@@ -1,11 +1,11 @@
 /** Reads the `group` statements. */
 
 import { compareText } from "../../base/text/lists.ts";
+import { environmentName } from "../../catalog/configuration.ts";
+import { type GroupRole, groupKeys, groupRoles } from "../../catalog/milvus/groups.ts";
+import { groupVariable, hasGroups } from "../../ir/groups.ts";
+import type { Component } from "../../ir/schema.ts";
 import { type Bound, entriesOf, hasWord, lacks, textArgument } from "../bind/bound.ts";
-import { environmentName } from "../catalog/configuration.ts";
-import { type GroupRole, groupKeys, groupRoles } from "../catalog/milvus/groups.ts";
-import { groupVariable, hasGroups } from "../model/groups.ts";
-import type { Component } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 
 /** The statement of a role inside a group. */

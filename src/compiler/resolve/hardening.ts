@@ -1,7 +1,7 @@
 /** Decides which containers drop their Linux capabilities on Compose. That follows the image that runs. */
-import type { ClusterContext } from "../catalog/catalog.ts";
-import { isCopyOfDefault } from "../catalog/images.ts";
-import type { Component } from "../model/schema.ts";
+import type { ClusterContext } from "../../catalog/catalog.ts";
+import { isCopyOfDefault } from "../../catalog/images.ts";
+import type { Component } from "../../ir/schema.ts";
 import type { DeployContext } from "./context.ts";
 
 /** Further tags that start as the default one does, also behind a mirror. */

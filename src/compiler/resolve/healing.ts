@@ -1,14 +1,15 @@
 /** `heal on`: each member of the object store runs heal.sh, and is ready once that script says so. */
+
+import { checkWithCurlOrClient } from "../../catalog/components/minio.ts";
+import { isLikeMinio } from "../../catalog/products.ts";
+import currentScript from "../../catalog/stores/heal.sh?raw";
+import frozenScript from "../../catalog/stores/heal-0.15.sh?raw";
+import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
+import { healEntrypoint, healFiles, healVariables } from "../../catalog/stores/healing.ts";
+import { objectPort } from "../../catalog/stores/object-stores.ts";
+import { host, text, variable } from "../../catalog/variables.ts";
+import type { Component, Health } from "../../ir/schema.ts";
 import { type Body, hasWord } from "../bind/bound.ts";
-import { checkWithCurlOrClient } from "../catalog/components/minio.ts";
-import { isLikeMinio } from "../catalog/products.ts";
-import currentScript from "../catalog/stores/heal.sh?raw";
-import frozenScript from "../catalog/stores/heal-0.15.sh?raw";
-import { findHealObstacle } from "../catalog/stores/heal-obstacles.ts";
-import { healEntrypoint, healFiles, healVariables } from "../catalog/stores/healing.ts";
-import { objectPort } from "../catalog/stores/object-stores.ts";
-import { host, text, variable } from "../catalog/variables.ts";
-import type { Component, Health } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 
 /** Returns the component with its script. A single member misses no write, so it stays as it is. */

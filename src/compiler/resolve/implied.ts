@@ -1,15 +1,15 @@
 /** Adds to components what `config` and the choice of stores imply. */
-import type { ClusterContext } from "../catalog/catalog.ts";
-import { backupStore } from "../catalog/components/backup.ts";
-import { keyOfVariable, normalizeKey } from "../catalog/configuration.ts";
-import { valuesByKey } from "../catalog/data-names.ts";
-import type { Provider } from "../catalog/keys/functions.ts";
-import { withNeeds } from "../catalog/keys/needs.ts";
-import { keyValues } from "../catalog/keys/values.ts";
-import { cloudOf } from "../catalog/stores/clouds.ts";
-import type { IrPath } from "../model/origins.ts";
-import { isMilvus } from "../model/queries.ts";
-import type { Component, Connection } from "../model/schema.ts";
+import type { ClusterContext } from "../../catalog/catalog.ts";
+import { backupStore } from "../../catalog/components/backup.ts";
+import { keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
+import { valuesByKey } from "../../catalog/data-names.ts";
+import type { Provider } from "../../catalog/keys/functions.ts";
+import { withNeeds } from "../../catalog/keys/needs.ts";
+import { keyValues } from "../../catalog/keys/values.ts";
+import { cloudOf } from "../../catalog/stores/clouds.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { isMilvus } from "../../ir/queries.ts";
+import type { Component, Connection } from "../../ir/schema.ts";
 import type { Configured } from "./config/configure.ts";
 import type { DeployContext } from "./context.ts";
 

@@ -1,9 +1,10 @@
 /** The statement `log-files`. */
+
+import type { PlannedComponent } from "../../catalog/catalog.ts";
+import { logFolder, logVariables } from "../../catalog/keys/log-files.ts";
+import { isMilvus } from "../../ir/queries.ts";
+import type { Deployment } from "../../ir/schema.ts";
 import { type Bound, enabled, numberOf, textArgument } from "../bind/bound.ts";
-import type { PlannedComponent } from "../catalog/catalog.ts";
-import { logFolder, logVariables } from "../catalog/keys/log-files.ts";
-import { isMilvus } from "../model/queries.ts";
-import type { Deployment } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 
 export function logFilesOf({

@@ -1,8 +1,8 @@
 /** `mount`: the user's own files in the containers of a role. */
 
 import { compareText } from "../../base/text/lists.ts";
+import type { Mount } from "../../ir/schema.ts";
 import { type Body, type Bound, entriesOf, textArgument } from "../bind/bound.ts";
-import type { Mount } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 
 /** Sorted by path, so that a folder is mounted before a file inside it. Undefined if there are none. */

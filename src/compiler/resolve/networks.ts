@@ -3,6 +3,10 @@
 import { nearestFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { compareText } from "../../base/text/lists.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
+import { isMilvus } from "../../ir/queries.ts";
+import { isReplicator } from "../../ir/replication.ts";
+import type { Component, Connection, Network, Publication } from "../../ir/schema.ts";
 import {
   type Bound,
   type BoundValue,
@@ -14,10 +18,6 @@ import {
   valuesOf,
 } from "../bind/bound.ts";
 import { addedBy } from "../bind/inherit.ts";
-import { withoutGroup } from "../catalog/milvus/groups.ts";
-import { isMilvus } from "../model/queries.ts";
-import { isReplicator } from "../model/replication.ts";
-import type { Component, Connection, Network, Publication } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 
 /**

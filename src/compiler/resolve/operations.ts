@@ -1,15 +1,16 @@
 /** The statements `monitor` and `backup`. */
+
+import type { BackupChoice, Monitor, Product } from "../../catalog/catalog.ts";
+import { backupStore } from "../../catalog/components/backup.ts";
+import { alertVariableOf } from "../../catalog/components/monitors.ts";
+import { type Configured, dataNamesOf, valuesByKey } from "../../catalog/data-names.ts";
+import type { KeyValues } from "../../catalog/keys/values.ts";
+import { alertReceiver, monitoringOf } from "../../catalog/monitoring.ts";
+import { productOf } from "../../catalog/products.ts";
+import { deadlineOf, manual } from "../../ir/schedule.ts";
+import type { Component, Deployment, FolderBackup } from "../../ir/schema.ts";
 import type { Bound } from "../bind/bound.ts";
 import { enabled, entriesOf, numberOf, textArgument, wordOf } from "../bind/bound.ts";
-import type { BackupChoice, Monitor, Product } from "../catalog/catalog.ts";
-import { backupStore } from "../catalog/components/backup.ts";
-import { alertVariableOf } from "../catalog/components/monitors.ts";
-import { type Configured, dataNamesOf, valuesByKey } from "../catalog/data-names.ts";
-import type { KeyValues } from "../catalog/keys/values.ts";
-import { alertReceiver, monitoringOf } from "../catalog/monitoring.ts";
-import { productOf } from "../catalog/products.ts";
-import { deadlineOf, manual } from "../model/schedule.ts";
-import type { Component, Deployment, FolderBackup } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 import { readExternal } from "./dependencies.ts";
 import { credentialsIn, valueText } from "./secrets.ts";

@@ -1,18 +1,18 @@
 /** Applies written settings to a planned component and records their origin. */
 
 import type { Keyword } from "../../../grammar/vocabulary.ts";
+import type { PlannedComponent } from "../../catalog/catalog.ts";
+import { withoutTunedFlags } from "../../catalog/components/etcd.ts";
+import { keyOfVariable } from "../../catalog/configuration.ts";
+import { correctionOf } from "../../catalog/milvus/corrections.ts";
+import { defaultRestart } from "../../catalog/processes.ts";
+import { exposableEndpoints } from "../../catalog/products.ts";
+import { isSameLimit } from "../../catalog/stores/retention.ts";
+import { isMilvus } from "../../ir/queries.ts";
+import { redirected } from "../../ir/registry.ts";
+import type { Component, Variable } from "../../ir/schema.ts";
+import { tunedChecks } from "../../ir/tuning.ts";
 import { type Body, type Bound, enabled, numberOf, textArgument, wordOf } from "../bind/bound.ts";
-import type { PlannedComponent } from "../catalog/catalog.ts";
-import { withoutTunedFlags } from "../catalog/components/etcd.ts";
-import { keyOfVariable } from "../catalog/configuration.ts";
-import { correctionOf } from "../catalog/milvus/corrections.ts";
-import { defaultRestart } from "../catalog/processes.ts";
-import { exposableEndpoints } from "../catalog/products.ts";
-import { isSameLimit } from "../catalog/stores/retention.ts";
-import { isMilvus } from "../model/queries.ts";
-import { redirected } from "../model/registry.ts";
-import type { Component, Variable } from "../model/schema.ts";
-import { tunedChecks } from "../model/tuning.ts";
 import type { DeployContext } from "./context.ts";
 import { withHealing } from "./healing.ts";
 import { mountsOf } from "./mounts.ts";

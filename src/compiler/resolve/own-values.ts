@@ -3,6 +3,16 @@
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, invariant, type Result } from "../../base/diagnostics/diagnostic.ts";
 import { type Load, textOfSpan } from "../../base/text/source.ts";
+import type { ComponentValue, IrPath, Origins, Resolved } from "../../ir/origins.ts";
+import {
+  hasOwnSettings,
+  type OwnPart,
+  type OwnPlaces,
+  type OwnValuesReader,
+} from "../../ir/own-values.ts";
+import { dependencyOf } from "../../ir/queries.ts";
+import type { Component, OwnValues, Stated } from "../../ir/schema.ts";
+import { keyPath } from "../../ir/value-keys.ts";
 import {
   argumentOf,
   type Body,
@@ -15,16 +25,6 @@ import {
 } from "../bind/bound.ts";
 import { type BindReport, bindCodes } from "../bind/diagnostics.ts";
 import { reportUnreadable } from "../bind/load.ts";
-import type { ComponentValue, IrPath, Origins, Resolved } from "../model/origins.ts";
-import {
-  hasOwnSettings,
-  type OwnPart,
-  type OwnPlaces,
-  type OwnValuesReader,
-} from "../model/own-values.ts";
-import { dependencyOf } from "../model/queries.ts";
-import type { Component, OwnValues, Stated } from "../model/schema.ts";
-import { keyPath } from "../model/value-keys.ts";
 
 export function withOwnValues(
   resolved: Resolved,

@@ -5,24 +5,20 @@ import { createCollector, type Result } from "../../base/diagnostics/diagnostic.
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { compareText } from "../../base/text/lists.ts";
 import { createCache } from "../../base/text/once.ts";
-import { argumentOf, type Bound, type BoundValue, entriesOf, textArgument } from "../bind/bound.ts";
-import { type BindReport, bindCodes } from "../bind/diagnostics.ts";
-import { isHostName } from "../bind/evaluate.ts";
-import type { BoundCluster } from "../bind/program.ts";
-import { identityOf } from "../catalog/milvus/channels.ts";
-import { certificateSettings, showsCertificate } from "../catalog/milvus/replication.ts";
-import { clientPort } from "../catalog/milvus/roles.ts";
-import type { Resolved } from "../model/origins.ts";
+import { identityOf } from "../../catalog/milvus/channels.ts";
+import { certificateSettings, showsCertificate } from "../../catalog/milvus/replication.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import {
   accessRole,
   clientPublications,
   isFixedPort,
   isLoopback,
   kubernetesTargets,
-} from "../model/queries.ts";
-import { peerName, replicatorOf, replicatorRole } from "../model/replication.ts";
-import type { Deployment, Replication, Site } from "../model/schema.ts";
-import { serviceOf } from "../model/service-names.ts";
+} from "../../ir/queries.ts";
+import { peerName, replicatorOf, replicatorRole } from "../../ir/replication.ts";
+import type { Deployment, Replication, Site } from "../../ir/schema.ts";
+import { serviceOf } from "../../ir/service-names.ts";
 import {
   contextOf,
   namespaceOf,
@@ -30,7 +26,11 @@ import {
   releaseOf,
   resourceNameOf,
   writtenText,
-} from "../model/target-settings.ts";
+} from "../../ir/target-settings.ts";
+import { argumentOf, type Bound, type BoundValue, entriesOf, textArgument } from "../bind/bound.ts";
+import { type BindReport, bindCodes } from "../bind/diagnostics.ts";
+import { isHostName } from "../bind/evaluate.ts";
+import type { BoundCluster } from "../bind/program.ts";
 import { isWithin } from "../syntax/find.ts";
 import { settingsFile } from "./config/configure.ts";
 import { compareConnections } from "./deploy.ts";

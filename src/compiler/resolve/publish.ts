@@ -2,6 +2,12 @@
 
 import { nearestFix, writeFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
+import type { PlannedComponent } from "../../catalog/catalog.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
+import { exposableEndpoints, productOf } from "../../catalog/products.ts";
+import { publicationPath } from "../../ir/origins.ts";
+import { isMilvus, outsideEndpoint } from "../../ir/queries.ts";
+import type { Component, Publication } from "../../ir/schema.ts";
 import {
   argumentOf,
   type Bound,
@@ -13,12 +19,6 @@ import {
 } from "../bind/bound.ts";
 import { isHostName } from "../bind/evaluate.ts";
 import { webUiHint, webUiName } from "../bind/hints.ts";
-import type { PlannedComponent } from "../catalog/catalog.ts";
-import { clientPort } from "../catalog/milvus/roles.ts";
-import { exposableEndpoints, productOf } from "../catalog/products.ts";
-import { publicationPath } from "../model/origins.ts";
-import { isMilvus, outsideEndpoint } from "../model/queries.ts";
-import type { Component, Publication } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 import { reportUnknownComponent } from "./networks.ts";
 

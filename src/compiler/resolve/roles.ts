@@ -1,13 +1,13 @@
 /** Selects the Milvus roles of a cluster and their replicas. */
 
 import { advising, toWrite } from "../../base/diagnostics/advice.ts";
+import type { Sized } from "../../catalog/catalog.ts";
+import type { RoleName } from "../../catalog/lines.ts";
+import { groupKeys, isGroupRole, nameInGroup } from "../../catalog/milvus/groups.ts";
+import { copiesIn, smallestShare } from "../../catalog/sizing/copies.ts";
+import { sizeRole } from "../../catalog/sizing/derive.ts";
 import { argumentOf, type Body, type Bound, kindOf, numberOf } from "../bind/bound.ts";
 import { inherit } from "../bind/inherit.ts";
-import type { Sized } from "../catalog/catalog.ts";
-import type { RoleName } from "../catalog/lines.ts";
-import { groupKeys, isGroupRole, nameInGroup } from "../catalog/milvus/groups.ts";
-import { copiesIn, smallestShare } from "../catalog/sizing/copies.ts";
-import { sizeRole } from "../catalog/sizing/derive.ts";
 import type { DeployContext } from "./context.ts";
 import { type GroupMember, groupMembers } from "./groups.ts";
 import { type SizedWorkload, writtenNodeSize } from "./sizes.ts";

@@ -1,4 +1,15 @@
 /** Reads credentials and certificates, and collects the Secrets that they refer to. */
+
+import { readVariable } from "../../advice/dictionary/logins.ts";
+import type {
+  Certificate,
+  Credentials,
+  DependencyKind,
+  SelectedDependency,
+} from "../../catalog/catalog.ts";
+import { loginHints } from "../../ir/login-hints.ts";
+import { accessRole } from "../../ir/queries.ts";
+import type { Component, Secret, Template } from "../../ir/schema.ts";
 import {
   argumentOf,
   type Bound,
@@ -7,18 +18,8 @@ import {
   hasWord,
   textArgument,
 } from "../bind/bound.ts";
-import { readVariable } from "../bind/dictionary/logins.ts";
 import { literalKafkaUser } from "../bind/hints.ts";
 import { meansUnmanagedRoot } from "../bind/not-inherited.ts";
-import type {
-  Certificate,
-  Credentials,
-  DependencyKind,
-  SelectedDependency,
-} from "../catalog/catalog.ts";
-import { loginHints } from "../model/login-hints.ts";
-import { accessRole } from "../model/queries.ts";
-import type { Component, Secret, Template } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 
 type Keys = Secret["keys"];

@@ -1,6 +1,21 @@
 /** Sizes of roles and dependencies: written, derived from `workload`, or defaults. */
 
 import type { Keyword } from "../../../grammar/vocabulary.ts";
+import type { DefaultSizes, Footprint, Product, Sized, Sizes } from "../../catalog/catalog.ts";
+import { findRepository, imageOfRelease } from "../../catalog/images.ts";
+import type { KeyValues } from "../../catalog/keys/values.ts";
+import { loadedCopies, loadGroupsIn } from "../../catalog/sizing/copies.ts";
+import {
+  type Demand,
+  demandOf,
+  leastDiskForFiles,
+  type WrittenSize,
+} from "../../catalog/sizing/derive.ts";
+import { estimateStore, leastDiskOf, withLeastDisk } from "../../catalog/sizing/disks.ts";
+import { storeFootprintOf } from "../../catalog/sizing/footprint.ts";
+import { standaloneDiskBytes } from "../../catalog/sizing/roles.ts";
+import type { ComponentValue } from "../../ir/origins.ts";
+import type { Requirements } from "../../ir/schema.ts";
 import {
   argumentOf,
   type Body,
@@ -12,21 +27,6 @@ import {
   textArgument,
   valuesOf,
 } from "../bind/bound.ts";
-import type { DefaultSizes, Footprint, Product, Sized, Sizes } from "../catalog/catalog.ts";
-import { findRepository, imageOfRelease } from "../catalog/images.ts";
-import type { KeyValues } from "../catalog/keys/values.ts";
-import { loadedCopies, loadGroupsIn } from "../catalog/sizing/copies.ts";
-import {
-  type Demand,
-  demandOf,
-  leastDiskForFiles,
-  type WrittenSize,
-} from "../catalog/sizing/derive.ts";
-import { estimateStore, leastDiskOf, withLeastDisk } from "../catalog/sizing/disks.ts";
-import { storeFootprintOf } from "../catalog/sizing/footprint.ts";
-import { standaloneDiskBytes } from "../catalog/sizing/roles.ts";
-import type { ComponentValue } from "../model/origins.ts";
-import type { Requirements } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 import { readWorkloads } from "./workloads.ts";
 

@@ -1,12 +1,12 @@
 /** What `standby-of` adds to one cluster of a pair. pairs.ts adds what depends on the other. */
 
 import type { Span } from "../../base/text/source.ts";
+import type { ClusterContext, Plan } from "../../catalog/catalog.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import { nameKeys } from "../../catalog/data-names.ts";
+import { cdcFiles, cdcVariables } from "../../catalog/milvus/replication.ts";
+import { isReplicator, peerName, replicatorRole } from "../../ir/replication.ts";
 import { type Bound, entriesOf, textArgument } from "../bind/bound.ts";
-import type { ClusterContext, Plan } from "../catalog/catalog.ts";
-import { normalizeKey } from "../catalog/configuration.ts";
-import { nameKeys } from "../catalog/data-names.ts";
-import { cdcFiles, cdcVariables } from "../catalog/milvus/replication.ts";
-import { isReplicator, peerName, replicatorRole } from "../model/replication.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 import { addSecret } from "./secrets.ts";
 

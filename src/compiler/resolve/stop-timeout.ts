@@ -1,13 +1,14 @@
 /** Decides how long a component may take to stop before it is killed. */
+
+import { variableFor } from "../../catalog/configuration.ts";
+import { valuesByKey } from "../../catalog/data-names.ts";
+import { keyValues } from "../../catalog/keys/values.ts";
+import { correctionOf } from "../../catalog/milvus/corrections.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { formatDuration } from "../../ir/quantity.ts";
+import { isMilvus } from "../../ir/queries.ts";
+import type { Component, Configuration } from "../../ir/schema.ts";
 import { type Body, numberOf } from "../bind/bound.ts";
-import { variableFor } from "../catalog/configuration.ts";
-import { valuesByKey } from "../catalog/data-names.ts";
-import { keyValues } from "../catalog/keys/values.ts";
-import { correctionOf } from "../catalog/milvus/corrections.ts";
-import type { IrPath } from "../model/origins.ts";
-import { formatDuration } from "../model/quantity.ts";
-import { isMilvus } from "../model/queries.ts";
-import type { Component, Configuration } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
 
 /** The sections of milvus.yaml with a `gracefulStopTimeout` for a role, beside `common` (cmd/components @2.6.11). */

@@ -1,16 +1,16 @@
 /** The setting `sync` of a store, which makes it write to disk before it answers. */
 import { shellWord } from "../../base/text/shell.ts";
-import { wordOf } from "../bind/bound.ts";
-import type { ClusterContext, PlannedComponent } from "../catalog/catalog.ts";
-import { normalizeKey, variableFor } from "../catalog/configuration.ts";
+import type { ClusterContext, PlannedComponent } from "../../catalog/catalog.ts";
+import { normalizeKey, variableFor } from "../../catalog/configuration.ts";
 import {
   durabilityOf,
   listNeededSwitches,
   printFolderSync,
   withSiblingFolders,
-} from "../catalog/stores/durability.ts";
-import { variable } from "../catalog/variables.ts";
-import type { Component } from "../model/schema.ts";
+} from "../../catalog/stores/durability.ts";
+import { variable } from "../../catalog/variables.ts";
+import type { Component } from "../../ir/schema.ts";
+import { wordOf } from "../bind/bound.ts";
 import type { BoundDependency, DeployContext } from "./context.ts";
 
 /**

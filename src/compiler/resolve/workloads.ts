@@ -2,6 +2,9 @@
 
 import { nearestFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
+import { type IndexKind, indexKindOf, indexKinds } from "../../catalog/sizing/indexes.ts";
+import { workloadPath } from "../../ir/origins.ts";
+import type { VectorType, Workload } from "../../ir/schema.ts";
 import {
   argumentOf,
   type Bound,
@@ -11,9 +14,6 @@ import {
   textArgument,
   wordOf,
 } from "../bind/bound.ts";
-import { type IndexKind, indexKindOf, indexKinds } from "../catalog/sizing/indexes.ts";
-import { workloadPath } from "../model/origins.ts";
-import type { VectorType, Workload } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 
 export function readWorkloads(context: DeployContext): readonly Workload[] {

@@ -13,7 +13,7 @@ import { type SecretRange, secretParts } from "../../base/diagnostics/secrets/ra
 import { editDistance } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isKnownSetting, settingAt } from "../catalog/public-values.ts";
+import { isKnownSetting, settingAt } from "../../catalog/public-values.ts";
 import { lex } from "./lex.ts";
 import { closes, endOf, isBelow, opens } from "./tokens.ts";
 

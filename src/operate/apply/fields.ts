@@ -3,12 +3,12 @@
 import { unsetSource } from "../../../targets/operator/names.ts";
 import { placeholder } from "../../base/diagnostics/secrets/hide.ts";
 import { surelyNamesSecret } from "../../base/diagnostics/secrets/names.ts";
+import { compareValues, isEmptyValue, type ValueChange } from "../../base/fields.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { isPublicField } from "../../compiler/catalog/public-values.ts";
-import { formatBytes } from "../../compiler/model/quantity.ts";
-import { isWithin, type KeyPath } from "../../compiler/model/value-keys.ts";
-import { compareValues, isEmptyValue, type ValueChange } from "../../compiler/read/fields.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
+import { isPublicField } from "../../catalog/public-values.ts";
+import { formatBytes } from "../../ir/quantity.ts";
+import { isWithin, type KeyPath } from "../../ir/value-keys.ts";
+import { loadYaml } from "../../view/yaml.ts";
 
 const longestValue = 80;
 

@@ -2,10 +2,10 @@
 
 import type { Notice } from "../../base/diagnostics/notice.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { YamlFile } from "../../compiler/read/node.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import { about } from "../../review/changes/sentences.ts";
 import type { Grace } from "../../review/changes/stop-times.ts";
+import type { YamlFile } from "../../view/node.ts";
 import type { Fault } from "../cluster/condition.ts";
 import type { Tools } from "../cluster/tools.ts";
 import type { Refusal } from "./codes/index.ts";

@@ -1,20 +1,20 @@
 /** The file of passwords, which Helm and the operator get on top of the emitted main file. */
 
+import { type Fields, fieldsOf } from "../../base/fields.ts";
 import type { Host } from "../../base/host/host.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
-import { type KeyPath, keyText } from "../../compiler/model/value-keys.ts";
-import { type Fields, fieldsOf } from "../../compiler/read/fields.ts";
-import { fileOf, merged, type YamlFile } from "../../compiler/read/node.ts";
+import { normalizeKey, rootPasswordKey } from "../../catalog/configuration.ts";
+import { type KeyPath, keyText } from "../../ir/value-keys.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
+import { fileOf, merged, type YamlFile } from "../../view/node.ts";
 import {
   type ExpectedPasswords,
   expectedPasswordsOf,
   isPlaceholder,
   passwordProblems,
-} from "../../compiler/read/passwords.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
-import { contentOf } from "../../review/repository/files/sources.ts";
+} from "../../view/passwords.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import type { Built } from "../cluster/built.ts";
 import type { FoundDeployment } from "../cluster/deployment.ts";
 import type { RootPassword } from "../cluster/root-password.ts";

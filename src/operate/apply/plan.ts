@@ -1,8 +1,7 @@
 /** Compares what is installed with the new files, as `diff` compares two sets of files, and makes one plan of it. */
 
 import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
-import { isAtLeast } from "../../compiler/catalog/version.ts";
-import type { YamlFile } from "../../compiler/read/node.ts";
+import { isAtLeast } from "../../catalog/version.ts";
 import { allowancesOf, withUsedUpAllow } from "../../review/changes/allow.ts";
 import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
@@ -19,6 +18,7 @@ import { patchedGraceIn } from "../../review/changes/stop-times.ts";
 import { haveSameSubjects, partsNamed, titlesOf } from "../../review/changes/subject.ts";
 import { compareTotals } from "../../review/changes/totals.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
+import type { YamlFile } from "../../view/node.ts";
 import type { Built } from "../cluster/built.ts";
 import { Failure } from "../cluster/tools.ts";
 import { loadPlatform } from "../platforms/index.ts";

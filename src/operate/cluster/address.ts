@@ -1,6 +1,6 @@
 /** Finds the address at which clients reach Milvus. */
 
-import { clientPort } from "../../compiler/catalog/milvus/roles.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isBalancer, type Member, type System, servesClients } from "./system.ts";
 
 /** Where clients reach Milvus: a port of the host, else a name on the cluster's network. */

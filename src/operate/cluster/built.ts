@@ -1,8 +1,8 @@
 /** Defines `Built`: the generated files from which a cluster is opened. */
 
 import type { SourceFile } from "../../base/text/source.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
+import type { OutputFile } from "../../compiler/artifact.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import type { Snapshot } from "../../review/changes/files/snapshot.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 

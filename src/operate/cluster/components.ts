@@ -1,7 +1,7 @@
 /** Defines what `status` and `logs` read from a cluster, whichever target has installed it. */
 
 import { compareText } from "../../base/text/lists.ts";
-import { releaseOf } from "../../compiler/catalog/images.ts";
+import { releaseOf } from "../../catalog/images.ts";
 import {
   type Condition,
   conditionOf,

@@ -1,6 +1,6 @@
 /** Decides the condition of one replica. `status`, `doctor` and `apply` all ask here, so that they agree. */
 
-import { formatBytes } from "../../compiler/model/quantity.ts";
+import { formatBytes } from "../../ir/quantity.ts";
 import type { Container } from "./observations/observations.ts";
 
 export interface Condition {

@@ -1,22 +1,22 @@
 /** Reads the files of a deployment from the disk, with all that they refer to. Anybody may have written them. */
 
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { type Host, UsageError } from "../../base/host/host.ts";
 import { appendLines } from "../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import { assignment, joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
-import { applicationAbove } from "../../compiler/project/search.ts";
-import { readContext } from "../../compiler/read/node.ts";
-import { formatOf } from "../../compiler/read/read.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
 import { snapshotsIn } from "../../review/changes/files/folder.ts";
 import { sourcesOf, withFallback, type YamlFolder } from "../../review/changes/files/snapshot.ts";
+import { applicationAbove } from "../../review/includers/search.ts";
 import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
+import { readContext } from "../../view/node.ts";
+import { assignment, joinEnvFiles, readEnvFiles } from "../../view/project/env-files.ts";
+import { formatOf } from "../../view/read.ts";
+import { resolvedOf } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import { givenOf, readFileView, referencesIn } from "./files.ts";
 import type { Files } from "./observations/observations.ts";
 

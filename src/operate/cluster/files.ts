@@ -1,12 +1,12 @@
 /** Reads the deployment files that observations carry. */
 
 import type { Result } from "../../base/diagnostics/diagnostic.ts";
-import { type Environment, readVariables } from "../../compiler/project/variables.ts";
-import { entriesAt } from "../../compiler/read/node.ts";
-import { readView } from "../../compiler/read/read.ts";
-import type { Given, View } from "../../compiler/read/view.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
 import { targetEntries } from "../../review/targets.ts";
+import { entriesAt } from "../../view/node.ts";
+import { type Environment, readVariables } from "../../view/project/variables.ts";
+import { readView } from "../../view/read.ts";
+import type { Given, View } from "../../view/view.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import type { Files } from "./observations/observations.ts";
 
 export function givenOf(files: Files | undefined, project: string | undefined): Given {

@@ -1,4 +1,4 @@
-/** Reads the locks of src/compiler/emit/scripts/docker/lock.sh and src/compiler/emit/scripts/kubernetes/lock.sh. */
+/** Reads the locks of targets/shared/scripts/docker/lock.sh and targets/shared/scripts/kubernetes/lock.sh. */
 
 import type { Inspected } from "./docker/objects.ts";
 import type { Survey } from "./docker/survey.ts";

@@ -1,10 +1,10 @@
 /** Reads the password of root from where the program keeps it. */
 
 import type { Ended } from "../../base/host/machine.ts";
-import { environmentName, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
-import { findLine, hasFeature } from "../../compiler/catalog/version.ts";
-import { resolvedOf, type Value, variableNamesOf } from "../../compiler/read/value.ts";
-import { settingOf, type View } from "../../compiler/read/view.ts";
+import { environmentName, rootPasswordKey } from "../../catalog/configuration.ts";
+import { findLine, hasFeature } from "../../catalog/version.ts";
+import { resolvedOf, type Value, variableNamesOf } from "../../view/value.ts";
+import { settingOf, type View } from "../../view/view.ts";
 import { kinds } from "./kubernetes/kinds.ts";
 import { forbiddenError, oneOrList } from "./kubernetes/reader.ts";
 import { parsed } from "./output.ts";

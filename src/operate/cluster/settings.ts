@@ -1,8 +1,8 @@
 /** The settings with which each container of Milvus runs. */
 
-import { normalizeKey } from "../../compiler/catalog/configuration.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import { currentText } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import type { Container } from "./observations/observations.ts";
 import { identityOf, isCoordinator, servesClients } from "./system.ts";
 

@@ -1,13 +1,13 @@
 /** `System`: observations and views put together, as the doctor's rules read them. */
 
 import { once } from "../../base/text/once.ts";
-import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
-import { productOf } from "../../compiler/catalog/products.ts";
-import { groupVariable } from "../../compiler/model/groups.ts";
-import { identify, roleOf } from "../../compiler/read/cluster/commands.ts";
-import { labelOf } from "../../compiler/read/groups.ts";
-import { known } from "../../compiler/read/value.ts";
-import type { Store, View, Workload } from "../../compiler/read/view.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
+import { productOf } from "../../catalog/products.ts";
+import { groupVariable } from "../../ir/groups.ts";
+import { identify, roleOf } from "../../view/cluster/commands.ts";
+import { labelOf } from "../../view/groups.ts";
+import { known } from "../../view/value.ts";
+import type { Store, View, Workload } from "../../view/view.ts";
 import {
   type Condition,
   conditionOf,

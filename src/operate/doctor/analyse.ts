@@ -2,7 +2,7 @@
 
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { counted, uniqueBy } from "../../base/text/lists.ts";
-import { currentText } from "../../compiler/read/value.ts";
+import { currentText } from "../../view/value.ts";
 import { addressOf } from "../cluster/address.ts";
 import { runningView } from "../cluster/docker/running-view.ts";
 import { givenOf, readFileView } from "../cluster/files.ts";

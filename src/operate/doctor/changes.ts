@@ -1,10 +1,10 @@
 /** Compares the containers with the files, as `milvusc diff` compares two sets of files. */
 
 import { once } from "../../base/text/once.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
 import { compareViews } from "../../review/changes/compare.ts";
 import type { Change } from "../../review/changes/kind.ts";
+import { currentText } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
 import { listIncluderServices } from "../cluster/files.ts";
 import { type Divergence, divergenceOf } from "../cluster/settings.ts";
 import type { System } from "../cluster/system.ts";

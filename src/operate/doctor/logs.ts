@@ -1,7 +1,7 @@
 /** Reduces a log of any length to its warnings and errors, line by line. */
 
-import { harmlessTexts, signatures } from "../../compiler/catalog/signatures.ts";
-import { leadsToDataCheck } from "../../compiler/model/start-script.ts";
+import { harmlessTexts, signatures } from "../../catalog/signatures.ts";
+import { leadsToDataCheck } from "../../ir/start-script.ts";
 import type { Container, LogEntry } from "../cluster/observations/observations.ts";
 import { stopText } from "../cluster/system.ts";
 import { dataCheckPrefix, verdictKindOf } from "./evidence/data-check.ts";

@@ -1,6 +1,6 @@
 /** Collects the observations of a project or a namespace that ../cluster/ has found, and removes their passwords. */
 
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 import { type FoundProject, projectOf } from "../cluster/docker/find.ts";
 import { type FoundNamespace, openInNamespace } from "../cluster/kubernetes/find.ts";
 import { logIn } from "../cluster/kubernetes/login.ts";

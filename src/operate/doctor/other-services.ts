@@ -1,11 +1,11 @@
 /** Removes what a Compose file says about the application. Its secrets may have any name, so no value is trusted. */
 
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
-import { identify } from "../../compiler/read/cluster/commands.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../compiler/read/node.ts";
-import { known } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { commentsIn, loadYaml } from "../../compiler/read/yaml.ts";
+import { identify } from "../../view/cluster/commands.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../view/node.ts";
+import { known } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
+import { commentsIn, loadYaml } from "../../view/yaml.ts";
 import { milvusAddressIn } from "./evidence/clients.ts";
 
 /** The fields of another service that say where it is, and whether it runs. */

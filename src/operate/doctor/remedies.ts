@@ -1,16 +1,16 @@
 /** The commands and edits that findings suggest, for the platform that was looked at. The doctor never runs them. */
 
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { type ComposeOptions, composeCommand } from "../../base/text/compose.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
-import { milvusDefaultGroup } from "../../compiler/catalog/milvus/groups.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import { groupVariable } from "../../compiler/model/groups.ts";
-import { fileOptions } from "../../compiler/project/names.ts";
-import { chooseProfiles } from "../../compiler/project/profiles.ts";
-import { normalPath } from "../../compiler/read/paths.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import { reader } from "../../review/readers/compose/reader.ts";
+import { fileOptions } from "../../catalog/compose-files.ts";
+import { milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
+import { groupVariable } from "../../ir/groups.ts";
+import { normalPath } from "../../view/paths.ts";
+import { chooseProfiles } from "../../view/project/profiles.ts";
+import { reader } from "../../view/readers/compose/reader.ts";
+import { resolvedOf } from "../../view/value.ts";
 import type { Container, Files } from "../cluster/observations/observations.ts";
 import { isStore, type Member, type System } from "../cluster/system.ts";
 import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";

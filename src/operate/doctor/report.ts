@@ -7,7 +7,7 @@ import { renderDiagnostic } from "../../base/diagnostics/render/pretty.ts";
 import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/render/style.ts";
 import { wrapLine } from "../../base/diagnostics/render/wrap.ts";
 import { counted, listed } from "../../base/text/lists.ts";
-import { formatAmount } from "../../compiler/model/quantity.ts";
+import { formatAmount } from "../../ir/quantity.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { describeFill } from "./evidence/room.ts";
 import { isAboutCluster } from "./impacts.ts";

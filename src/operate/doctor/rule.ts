@@ -2,14 +2,14 @@
 import type { Place, WithParams } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf } from "../../base/text/source.ts";
-import { get } from "../../compiler/read/node.ts";
-import { createSpanReport, type Description } from "../../compiler/rules/rule.ts";
+import { createSpanReport, type Description } from "../../compiler/passes/rule.ts";
+import { get } from "../../view/node.ts";
 import type { Member, System } from "../cluster/system.ts";
 import { describe, logged, namesOf, type Sighting } from "./evidence/evidence.ts";
 import type { Effect, RemedyStep } from "./remedies.ts";
 import { safeguarded } from "./safeguard.ts";
 
-export { message } from "../../compiler/rules/rule.ts";
+export { message } from "../../compiler/passes/rule.ts";
 
 type Messages = Description["messages"];
 

@@ -5,7 +5,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
-import { isWithin, normalPath } from "../../compiler/read/paths.ts";
+import { isWithin, normalPath } from "../../view/paths.ts";
 import { isStore, type Member, quoteName, type System } from "../cluster/system.ts";
 import { changesOf } from "./changes.ts";
 import { copyFolderOf } from "./evidence/copies.ts";

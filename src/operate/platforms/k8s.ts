@@ -1,9 +1,9 @@
 /** The commands that operate plain manifests. */
 
 import { shellWord, toolText } from "../../base/text/shell.ts";
-import { textAt } from "../../compiler/read/node.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
 import type { DroppedCount, Platform, RemovalContext } from "../../review/changes/platform.ts";
+import { textAt } from "../../view/node.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import { planAdoption } from "../scripts/kubernetes/move/adopt.ts";
 import { planMove } from "../scripts/kubernetes/move/move.ts";

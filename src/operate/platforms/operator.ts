@@ -1,13 +1,13 @@
 /** The commands that operate a resource of the Milvus operator. */
 
 import { droppedSections, leftovers } from "../../../targets/operator/leftovers.ts";
+import { changedPaths } from "../../base/fields.ts";
 import { listed } from "../../base/text/lists.ts";
 import { shellWord, toolText } from "../../base/text/shell.ts";
-import { changedPaths } from "../../compiler/read/fields.ts";
-import { entriesAt, get, textAt } from "../../compiler/read/node.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
 import type { Platform, ProcedureObstacle, RemovalContext } from "../../review/changes/platform.ts";
 import { type Commands, indented, refuse } from "../../review/changes/shell.ts";
+import { entriesAt, get, textAt } from "../../view/node.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import { planMove } from "../scripts/kubernetes/move/move.ts";
@@ -137,7 +137,7 @@ function patch(view: View, spec: object): string {
 
 /**
  * The object store is only stopped. These commands cannot tell whether Helm would keep its PVC, or whether the operator
- * could install it again: see src/compiler/catalog/charts/silo.ts.
+ * could install it again: see src/catalog/charts/silo.ts.
  */
 function tieStoresToResource(view: View): string {
   const stores = entriesAt(view.root, "spec", "dependencies")

@@ -2,9 +2,9 @@
  * Chooses how to move a store's data if its files cannot be copied as they are. That is the case if the store gets
  * another number of replicas, or is replaced by another product, such as MinIO by SeaweedFS.
  */
-import { isLikeMinio, productOf } from "../../compiler/catalog/products.ts";
-import { changedNames } from "../../compiler/read/compare-stores.ts";
+import { isLikeMinio, productOf } from "../../catalog/products.ts";
 import type { StoreChange } from "../../review/changes/pair.ts";
+import { changedNames } from "../../view/compare-stores.ts";
 
 /** `snapshot` saves and restores a snapshot of etcd. `mirror` copies all buckets over the S3 API. */
 export type ContentCopy = "snapshot" | "mirror";

@@ -4,9 +4,9 @@
  */
 
 import * as z from "zod/mini";
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { contentHash } from "../../base/text/hash.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
+import type { OutputFile } from "../../compiler/artifact.ts";
 
 const common = {
   cluster: z.string(),

@@ -3,16 +3,16 @@
  * leads somewhere else, such as a host port that is given to the metrics port.
  */
 
-import { clientPort } from "../../compiler/catalog/milvus/roles.ts";
-import { fieldsOf } from "../../compiler/read/fields.ts";
-import { listBackends, routeKinds } from "../../compiler/read/kubernetes/backends.ts";
-import { addressesOf, ofKind } from "../../compiler/read/kubernetes/objects.ts";
-import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { Port, View, Workload } from "../../compiler/read/view.ts";
-import { milvusPorts, servesClients, targetOf } from "../../compiler/rules/listening.ts";
-import { objectsOf, servicesOf } from "../../compiler/rules/pods.ts";
-import { routesOf } from "../../compiler/rules/routes.ts";
+import { milvusPorts, servesClients, targetOf } from "../../advice/rules/listening.ts";
+import { objectsOf, servicesOf } from "../../advice/rules/pods.ts";
+import { routesOf } from "../../advice/rules/routes.ts";
+import { fieldsOf } from "../../base/fields.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
+import { listBackends, routeKinds } from "../../view/kubernetes/backends.ts";
+import { addressesOf, ofKind } from "../../view/kubernetes/objects.ts";
+import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../view/node.ts";
+import { currentText } from "../../view/value.ts";
+import type { Port, View, Workload } from "../../view/view.ts";
 import type { Comparison } from "./pair.ts";
 
 /** Returns addresses in the form of `View.addresses`, such as `127.0.0.1:19530` or `Service proxy, port 19530`. */

@@ -5,12 +5,12 @@
  * cannot hide a later loss.
  */
 
+import { commentLine } from "../../../targets/shared/yaml.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isSameFamily } from "../../compiler/catalog/products.ts";
-import { commentLine } from "../../compiler/emit/yaml.ts";
-import type { Allowance, Deployment } from "../../compiler/model/schema.ts";
-import { allowsOf, isFor } from "../../compiler/read/allow.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { isSameFamily } from "../../catalog/products.ts";
+import type { Allowance, Deployment } from "../../ir/schema.ts";
+import { allowsOf, isFor } from "../../view/allow.ts";
+import type { View } from "../../view/view.ts";
 import { shortHandoverCode, unexplainedCode } from "./diagnostics.ts";
 import { type Snapshot, sourcesOf } from "./files/snapshot.ts";
 import { guardOf } from "./guards.ts";
@@ -114,7 +114,7 @@ export function allowancesOf(change: Change, deployment: Deployment): readonly A
     .filter(({ component }) => component === undefined || names.includes(component));
 }
 
-/** The header of the main file lists the `allow` statements that the program had, in all releases (emit/header.ts). */
+/** The header of the main file lists the `allow` statements that the program had, in all releases (shared/header.ts). */
 export function allowancesInHeader(files: readonly SourceFile[]): readonly string[] {
   return files
     .flatMap(({ text }) => [...text.matchAll(/^# Allowed: ([\w-]+)(?: for ([\w-]+))?:(.*)/gm)])

@@ -1,8 +1,9 @@
 /** Implements `diff` of the public API. It makes the same comparison as the command line, but on texts in memory. */
+
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { type Diagnostic, isError, type Result } from "../../base/diagnostics/diagnostic.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import { acceptUnmountedDataLoss } from "./disposal.ts";
 import { baseName } from "./files/snapshot.ts";
 import { compareVersions, type DiffSide } from "./files/versions.ts";

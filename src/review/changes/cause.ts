@@ -2,7 +2,7 @@
 
 import { rangeOf } from "../../base/text/lines.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
-import type { IrPath, Origins } from "../../compiler/model/origins.ts";
+import type { IrPath, Origins } from "../../ir/origins.ts";
 
 type SpansByPath = ReadonlyMap<string, Span>;
 

@@ -1,16 +1,16 @@
 /** Reads the old and the new value of what changes in a component, such as `memory 8Gi -> 16Gi`. */
 
+import { compareValues, type ValueChange } from "../../base/fields.ts";
 import type { Span } from "../../base/text/source.ts";
-import { findKey } from "../../compiler/catalog/configuration.ts";
-import { isPublicField, isPublicSetting } from "../../compiler/catalog/public-values.ts";
-import { checkPrefix } from "../../compiler/model/data-check.ts";
-import type { IrPath } from "../../compiler/model/origins.ts";
-import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
-import { catalogVersion } from "../../compiler/read/cluster/cluster.ts";
-import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
-import { get } from "../../compiler/read/node.ts";
-import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.ts";
-import type { Setting, View, Workload } from "../../compiler/read/view.ts";
+import { findKey } from "../../catalog/configuration.ts";
+import { isPublicField, isPublicSetting } from "../../catalog/public-values.ts";
+import { checkPrefix } from "../../ir/data-check.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { formatBytes, formatCpu, formatDuration } from "../../ir/quantity.ts";
+import { catalogVersion } from "../../view/cluster/cluster.ts";
+import { get } from "../../view/node.ts";
+import { isSameValue, resolvedOf, type Value } from "../../view/value.ts";
+import type { Setting, View, Workload } from "../../view/view.ts";
 import { type ChangedValue, type ComponentChange, labelOfPath } from "./components.ts";
 import { findEditedKey } from "./edited-keys.ts";
 import { fieldLabels } from "./field-labels.ts";

@@ -3,7 +3,7 @@
  * of files deploys, whatever their format. Each "kind" of change in kinds/ is one check, and this file runs them all.
  */
 
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 import type { ValueReader } from "./components.ts";
 import { guardOf } from "./guards.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";

@@ -7,14 +7,14 @@
  */
 
 import { podSettings } from "../../../grammar/pod-fields.ts";
+import { changedPaths, compareValues, isSame } from "../../base/fields.ts";
 import type { Span } from "../../base/text/source.ts";
-import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
-import { isSameFamily, productOf } from "../../compiler/catalog/products.ts";
-import type { IrPath } from "../../compiler/model/origins.ts";
-import { changedPaths, compareValues, isSame } from "../../compiler/read/fields.ts";
-import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
-import { isSameResolved } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
+import { isSameFamily, productOf } from "../../catalog/products.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { byResourceGroup, nameInProgram } from "../../view/groups.ts";
+import { isSameResolved } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { optionalParts, withChartPods } from "./chart/pods.ts";
 import { fieldLabels } from "./field-labels.ts";

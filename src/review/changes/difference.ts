@@ -14,7 +14,7 @@ import {
   renderNotice,
   uniqueNotices,
 } from "../../base/diagnostics/notice.ts";
-import { isKubernetes } from "../../compiler/model/queries.ts";
+import { isKubernetes } from "../../ir/queries.ts";
 import { acceptanceOf, describeAllow, type OldAndNewViews, withUsedUpAllow } from "./allow.ts";
 import { findCause } from "./cause.ts";
 import { listChangedValues } from "./changed-values.ts";

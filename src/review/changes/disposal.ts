@@ -1,5 +1,5 @@
 /** `allow unmounted-data` accepts each new container of a store without a volume. It is never used up. */
-import { type Allow, findDisposal } from "../../compiler/read/allow.ts";
+import { type Allow, findDisposal } from "../../view/allow.ts";
 import type { Difference } from "./difference.ts";
 import { sideOf } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";

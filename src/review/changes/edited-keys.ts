@@ -3,12 +3,12 @@
  * One key there can reach many pods, and a value that equals the default is no part of a pod's definition.
  */
 
+import { isEmitted } from "../../advice/rules/view-queries.ts";
+import { compareValues, type ValueChange } from "../../base/fields.ts";
 import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
-import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
-import { get, type YamlNode } from "../../compiler/read/node.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
-import { isEmitted } from "../../compiler/rules/view-queries.ts";
+import { get, type YamlNode } from "../../view/node.ts";
+import type { View, Workload } from "../../view/view.ts";
 
 export interface EditedKey extends ValueChange {
   /** The dotted path, such as `log.level`. */

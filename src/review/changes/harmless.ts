@@ -3,9 +3,9 @@
  * `resources.limits.memory` is harmless. Only harmless keys are listed, so a key that nobody has thought of counts as
  * unknown.
  */
-import { findKey } from "../../compiler/catalog/configuration.ts";
-import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
-import { lines } from "../../compiler/catalog/version.ts";
+import { findKey } from "../../catalog/configuration.ts";
+import { choosesDataPlace } from "../../catalog/data-names.ts";
+import { lines } from "../../catalog/version.ts";
 
 /**
  * How much an edit matters. A `silent` edit is not reported. A `harmless` edit may restart pods, but leaves the data

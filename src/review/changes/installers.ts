@@ -1,7 +1,7 @@
 /** Tells whether a message may advise `milvusc apply`, which leaves some clusters to the tool that installs them. */
 
-import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { gitOpsToolIn } from "../../ir/gitops.ts";
+import type { View } from "../../view/view.ts";
 
 /** Returns whether the files were generated with `gitops`, so that Argo CD or Flux installs them. */
 export function isSynced({ files }: View): boolean {

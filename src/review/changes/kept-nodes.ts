@@ -1,26 +1,26 @@
 /** Finds the statements that keep the running nodes, if another `workload` would change their number or size. */
 
+import { isSame } from "../../base/fields.ts";
 import { listed } from "../../base/text/lists.ts";
-import { isGroupRole } from "../../compiler/catalog/milvus/groups.ts";
-import { indexBuilder } from "../../compiler/catalog/milvus/roles.ts";
-import { gibibyte } from "../../compiler/catalog/processes.ts";
+import { isGroupRole } from "../../catalog/milvus/groups.ts";
+import { indexBuilder } from "../../catalog/milvus/roles.ts";
+import { gibibyte } from "../../catalog/processes.ts";
 import {
   deploymentLoadOf,
   loadedCopies,
   nodesFor,
   searchersOf,
   valuesOf,
-} from "../../compiler/catalog/sizing/copies.ts";
-import { buildBytesOf, roomOfNode } from "../../compiler/catalog/sizing/load.ts";
-import { lineOf } from "../../compiler/catalog/version.ts";
-import type { ComponentValue, Resolved } from "../../compiler/model/origins.ts";
-import { formatBytes, formatCpu, parseQuantity } from "../../compiler/model/quantity.ts";
-import { isMilvus, totalBytes, workloadsOf } from "../../compiler/model/queries.ts";
-import type { Component, Deployment } from "../../compiler/model/schema.ts";
-import { isSame } from "../../compiler/read/fields.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import type { Workload } from "../../compiler/read/view.ts";
-import { inGroup } from "../../compiler/rules/queries.ts";
+} from "../../catalog/sizing/copies.ts";
+import { buildBytesOf, roomOfNode } from "../../catalog/sizing/load.ts";
+import { lineOf } from "../../catalog/version.ts";
+import { inGroup } from "../../compiler/passes/queries.ts";
+import type { ComponentValue, Resolved } from "../../ir/origins.ts";
+import { formatBytes, formatCpu, parseQuantity } from "../../ir/quantity.ts";
+import { isMilvus, totalBytes, workloadsOf } from "../../ir/queries.ts";
+import type { Component, Deployment } from "../../ir/schema.ts";
+import { resolvedOf } from "../../view/value.ts";
+import type { Workload } from "../../view/view.ts";
 import type { ComponentChange } from "./components.ts";
 import type { KeptNodes } from "./reported.ts";
 

@@ -6,7 +6,7 @@
 
 import type { Notice } from "../../base/diagnostics/notice.ts";
 import type { Span } from "../../base/text/source.ts";
-import type { IrPath } from "../../compiler/model/origins.ts";
+import type { IrPath } from "../../ir/origins.ts";
 import type { Comparison } from "./pair.ts";
 import type { Platform } from "./platform.ts";
 import { type Rank, ranks } from "./reported.ts";

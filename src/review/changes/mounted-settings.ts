@@ -3,9 +3,9 @@
  * the user needs to know which keys change, and when Milvus starts to use them.
  */
 
+import { fieldsOf, isSame } from "../../base/fields.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
-import { fieldsOf, isSame } from "../../compiler/read/fields.ts";
-import type { Setting, Workload } from "../../compiler/read/view.ts";
+import type { Setting, Workload } from "../../view/view.ts";
 import { configurationLabels, describeSetting, listChangedSettings } from "./changed-values.ts";
 import type { FoundChange } from "./kind.ts";
 import type { Comparison } from "./pair.ts";

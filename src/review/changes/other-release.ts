@@ -1,7 +1,7 @@
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Snapshot } from "./files/snapshot.ts";
 
 const notice = defineNotices({

@@ -8,14 +8,9 @@
 
 import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import type { Span } from "../../base/text/source.ts";
-import { type OwnPlaces, placeOfKey, userFilePath } from "../../compiler/model/own-values.ts";
-import {
-  isSamePath,
-  type KeyPath,
-  valueAt,
-  valueEntries,
-} from "../../compiler/model/value-keys.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { type OwnPlaces, placeOfKey, userFilePath } from "../../ir/own-values.ts";
+import { isSamePath, type KeyPath, valueAt, valueEntries } from "../../ir/value-keys.ts";
+import type { View } from "../../view/view.ts";
 import type { OldAndNewViews } from "./allow.ts";
 import { configurationLabels } from "./changed-values.ts";
 import type { Change } from "./kind.ts";

@@ -3,10 +3,10 @@
  * views), and which components and stores differ. The stores hold Milvus' metadata, objects and message queue.
  */
 
-import { changedNames, isSameStore } from "../../compiler/read/compare-stores.ts";
-import { textAt } from "../../compiler/read/node.ts";
-import { currentText, isSameResolved } from "../../compiler/read/value.ts";
-import { type Place, type Store, unreadClausesOf, type View } from "../../compiler/read/view.ts";
+import { changedNames, isSameStore } from "../../view/compare-stores.ts";
+import { textAt } from "../../view/node.ts";
+import { currentText, isSameResolved } from "../../view/value.ts";
+import { type Place, type Store, unreadClausesOf, type View } from "../../view/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { type ComponentChange, compareComponents, type ValueReader } from "./components.ts";
 import { isGrown, withNamesInUse } from "./stores.ts";

@@ -1,10 +1,10 @@
 /** Says which stores restart without a pause between their members, unless `apply` installs the files. */
 
 import { defineNotices, message } from "../../base/diagnostics/notice.ts";
-import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
-import { hasChartDefaults } from "../../compiler/model/own-values.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { restartPause } from "../../compiler/survival/members.ts";
+import { restartPause } from "../../catalog/stores/spare-members.ts";
+import { gitOpsToolIn } from "../../ir/gitops.ts";
+import { hasChartDefaults } from "../../ir/own-values.ts";
+import type { View } from "../../view/view.ts";
 import type { Snapshot } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";
 import { labelOf } from "./subject.ts";

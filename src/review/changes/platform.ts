@@ -8,11 +8,11 @@
  */
 
 import type { Span } from "../../base/text/source.ts";
-import type { Upgrade } from "../../compiler/catalog/lines.ts";
-import type { Target, TargetSummary } from "../../compiler/emit/target.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import type { Format, Store, View, Workload } from "../../compiler/read/view.ts";
+import type { Upgrade } from "../../catalog/lines.ts";
 import type { Level } from "../../compiler/syntax/edit.ts";
+import type { Target, TargetSummary } from "../../compiler/target.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import type { Format, Store, View, Workload } from "../../view/view.ts";
 import type { Comparison } from "./pair.ts";
 import type { ReportedRemoval } from "./reported.ts";
 import type { Commands, Rebuild } from "./shell.ts";

@@ -1,6 +1,6 @@
 /** Asks the table of guards about a comparison, for `diff` and for `build`, and finds the `allow` for each refusal. */
 
-import { isKubernetes } from "../../compiler/model/queries.ts";
+import { isKubernetes } from "../../ir/queries.ts";
 import { describeAllow, findAcceptance, withUsedUpAllow } from "./allow.ts";
 import { worstFirst, worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";

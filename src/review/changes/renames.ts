@@ -1,8 +1,8 @@
 /** Finds the Compose services that keep their component, and get another name. */
 
-import { isSameFamily } from "../../compiler/catalog/products.ts";
-import { nameInProgram } from "../../compiler/read/groups.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { isSameFamily } from "../../catalog/products.ts";
+import { nameInProgram } from "../../view/groups.ts";
+import type { View, Workload } from "../../view/view.ts";
 
 export interface Rename {
   readonly old: Workload;

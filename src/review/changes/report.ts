@@ -5,15 +5,16 @@
  * A change has the rank `refused` if Kubernetes, Compose or a server would not apply it, such as an edit of an
  * immutable field.
  */
+
+import { isFormat1 } from "../../../targets/shared/stamp.ts";
 import { createReport, diagnosticOf } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
-import { isFormat1 } from "../../compiler/emit/stamp.ts";
-import { allowancePath, type Resolved } from "../../compiler/model/origins.ts";
-import { isKubernetes } from "../../compiler/model/queries.ts";
-import type { Allowance } from "../../compiler/model/schema.ts";
-import { unusedAllowances } from "../../compiler/rules/run.ts";
+import { unusedAllowances } from "../../compiler/passes/run.ts";
+import { allowancePath, type Resolved } from "../../ir/origins.ts";
+import { isKubernetes } from "../../ir/queries.ts";
+import type { Allowance } from "../../ir/schema.ts";
 import { acceptanceOf, allowancesOf, componentsHoldingData } from "./allow.ts";
 import { changeCodes, shortHandoverCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";

@@ -4,8 +4,8 @@
  */
 
 import { defineNotices, message } from "../../base/diagnostics/notice.ts";
-import { byResourceGroup, resourceGroupOf } from "../../compiler/read/groups.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { byResourceGroup, resourceGroupOf } from "../../view/groups.ts";
+import type { View } from "../../view/view.ts";
 import { changeOf, worstFirst } from "./compare.ts";
 import type { Change } from "./kind.ts";
 import { tooLittleRoom } from "./kinds/loaded-data.ts";

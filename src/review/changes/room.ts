@@ -1,11 +1,11 @@
 /** Reads how much memory the query nodes, or a standalone, have for the loaded data. */
 
-import { smallestShare } from "../../compiler/catalog/sizing/copies.ts";
-import { loaderLimits } from "../../compiler/catalog/sizing/load.ts";
-import { formatAmount } from "../../compiler/model/quantity.ts";
-import { byResourceGroup, loadDefault, resourceGroupOf } from "../../compiler/read/groups.ts";
-import { currentText, resolvedOf } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { smallestShare } from "../../catalog/sizing/copies.ts";
+import { loaderLimits } from "../../catalog/sizing/load.ts";
+import { formatAmount } from "../../ir/quantity.ts";
+import { byResourceGroup, loadDefault, resourceGroupOf } from "../../view/groups.ts";
+import { currentText, resolvedOf } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 
 /** Returns how often Milvus loads each collection by default. NaN if the files do not show it. */
 export function copiesOf(view: View): number {

@@ -9,12 +9,12 @@ import {
   handoverRoles,
   usualHandoverSeconds,
   wholeHandoverSeconds,
-} from "../../compiler/catalog/milvus/handover.ts";
-import { lineName } from "../../compiler/catalog/version.ts";
-import { formatDuration } from "../../compiler/model/quantity.ts";
-import { isKubernetes } from "../../compiler/model/queries.ts";
-import { nameInProgram } from "../../compiler/read/groups.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+} from "../../catalog/milvus/handover.ts";
+import { lineName } from "../../catalog/version.ts";
+import { formatDuration } from "../../ir/quantity.ts";
+import { isKubernetes } from "../../ir/queries.ts";
+import { nameInProgram } from "../../view/groups.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { changeOf, worstFirst } from "./compare.ts";
 import { type Change, listTouched } from "./kind.ts";
 import { shortHandover } from "./kinds/loaded-data.ts";

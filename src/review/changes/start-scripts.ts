@@ -2,10 +2,10 @@
  * Recognizes a start script of a store that cannot move its data: it only waits, checks, sets logins and fills buckets,
  * and then starts the server with its folder written out. The folders of both sides can then be compared as usual.
  */
-import { programOf } from "../../compiler/read/cluster/commands.ts";
-import { isWithin, mountOf, normalPath } from "../../compiler/read/paths.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import { type Disk, unreadReasonsOf, type View, type Workload } from "../../compiler/read/view.ts";
+import { programOf } from "../../view/cluster/commands.ts";
+import { isWithin, mountOf, normalPath } from "../../view/paths.ts";
+import { currentText } from "../../view/value.ts";
+import { type Disk, unreadReasonsOf, type View, type Workload } from "../../view/view.ts";
 import { keyWeight } from "./harmless.ts";
 
 /** A view, and the text of a file by its path from the view's main file. */

@@ -1,9 +1,9 @@
 /** Reads how long a stopping query or streaming node may hand over its loaded data. */
 
-import { normalizeKey } from "../../compiler/catalog/configuration.ts";
-import { handoverKeys, wholeHandoverSeconds } from "../../compiler/catalog/milvus/handover.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import { handoverKeys, wholeHandoverSeconds } from "../../catalog/milvus/handover.ts";
+import { resolvedOf } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import type { Snapshot } from "./files/snapshot.ts";
 import type { Platform } from "./platform.ts";
 import { readPatchedGrace } from "./releases/grace-patches.ts";

@@ -4,22 +4,19 @@
  */
 
 import { counted } from "../../base/text/lists.ts";
-import {
-  ignoredPulsarKeys,
-  ignoresPulsarTenant,
-} from "../../compiler/catalog/milvus/pulsar-tenant.ts";
-import { parseQuantity } from "../../compiler/model/quantity.ts";
-import { withRegistry } from "../../compiler/model/registry.ts";
-import { changedNames, isDiskOff, isSameStore } from "../../compiler/read/compare-stores.ts";
-import { textAt } from "../../compiler/read/node.ts";
+import { ignoredPulsarKeys, ignoresPulsarTenant } from "../../catalog/milvus/pulsar-tenant.ts";
+import { parseQuantity } from "../../ir/quantity.ts";
+import { withRegistry } from "../../ir/registry.ts";
+import { changedNames, isDiskOff, isSameStore } from "../../view/compare-stores.ts";
+import { textAt } from "../../view/node.ts";
 import {
   isSameNormalized,
   isSameResolved,
   known,
   resolvedOf,
   type Value,
-} from "../../compiler/read/value.ts";
-import type { Store, View, Workload } from "../../compiler/read/view.ts";
+} from "../../view/value.ts";
+import type { Store, View, Workload } from "../../view/view.ts";
 
 /** Whether two names mean one image, as `milvusdb/milvus:v1` and `docker.io/milvusdb/milvus:v1` do. */
 export function isSameImage(one: Value | undefined, other: Value | undefined): boolean {

@@ -1,9 +1,9 @@
 /** Sums up the cores, memory and disks of a cluster before and after a change. */
 
-import { parseQuantity } from "../../compiler/model/quantity.ts";
-import { type Sized, sizeLine, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
-import { resolvedOf, type Value } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { parseQuantity } from "../../ir/quantity.ts";
+import { type Sized, sizeLine, sizeOf, spellOutSize } from "../../ir/size.ts";
+import { resolvedOf, type Value } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
 import type { ReportedSize } from "./reported.ts";
 

@@ -4,18 +4,13 @@
  * This file compares those inputs.
  */
 
-import { familyOf, productOf } from "../../compiler/catalog/products.ts";
-import { instructionsFor } from "../../compiler/read/dockerfile.ts";
-import { fieldsOf, isSame } from "../../compiler/read/fields.ts";
-import { get } from "../../compiler/read/node.ts";
-import { mountOf } from "../../compiler/read/paths.ts";
-import { currentText, resolvedOf, type Value } from "../../compiler/read/value.ts";
-import {
-  type UnreadReason,
-  unreadReasonsOf,
-  type View,
-  type Workload,
-} from "../../compiler/read/view.ts";
+import { fieldsOf, isSame } from "../../base/fields.ts";
+import { familyOf, productOf } from "../../catalog/products.ts";
+import { instructionsFor } from "../../view/dockerfile.ts";
+import { get } from "../../view/node.ts";
+import { mountOf } from "../../view/paths.ts";
+import { currentText, resolvedOf, type Value } from "../../view/value.ts";
+import { type UnreadReason, unreadReasonsOf, type View, type Workload } from "../../view/view.ts";
 import { configurationKeyOf, keyWeight } from "./harmless.ts";
 import { startLineOf, type ViewWithFiles } from "./start-scripts.ts";
 

@@ -3,12 +3,12 @@
  * that Argo CD, Flux, Helmfile or the like installs.
  */
 
+import { isSame } from "../../base/fields.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { isSame } from "../../compiler/read/fields.ts";
-import type { FoundDeployment } from "../../compiler/read/find/found.ts";
-import { itemsAt, nodeOf, textAt, type YamlNode } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
+import type { FoundDeployment } from "../../view/find/found.ts";
+import { itemsAt, nodeOf, textAt, type YamlNode } from "../../view/node.ts";
+import { currentText } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
 import { changeOf } from "./compare.ts";
 import { recordingLoader, type Snapshot } from "./files/snapshot.ts";
 import { keyWeight } from "./harmless.ts";
@@ -39,8 +39,8 @@ async function writtenAboutDeployment(
   found: FoundDeployment,
 ): Promise<unknown> {
   const { sources, release, view, diagnostics, state } = found;
-  const { fileBeside } = await import("../../compiler/read/find/charts.ts");
-  const { partsWithMilvus } = await import("../../compiler/read/find/deployments.ts");
+  const { fileBeside } = await import("../../view/find/charts.ts");
+  const { partsWithMilvus } = await import("../../view/find/deployments.ts");
   const load = recordingLoader(snapshot, snapshot.baseFolder?.given.load);
   const plain = (text: string) => text.replaceAll("\r\n", "\n");
   const contentOf = (path: unknown) => {
@@ -131,7 +131,7 @@ async function editedPaths(
   before: YamlNode | undefined,
   after: YamlNode | undefined,
 ): Promise<readonly (readonly string[])[]> {
-  const { changedLeaves, leavesIn } = await import("../../compiler/read/leaves.ts");
+  const { changedLeaves, leavesIn } = await import("../../view/leaves.ts");
   const leaves = changedLeaves(leavesIn(before), leavesIn(after)).flatMap(
     (one) => one.after ?? one.before ?? [],
   );

@@ -1,8 +1,8 @@
 /** Finds the variables of Compose that decide where a cluster's data is, such as `DATA` in `$DATA/etcd:/etcd`. */
 
 import { uniqueBy } from "../../base/text/lists.ts";
-import { resolvedOf, type Value } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { resolvedOf, type Value } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
 import { type Comparison, placeNames } from "./pair.ts";
 
 /** The variables that decide where the data is, each with one value that it is part of. */

@@ -1,18 +1,14 @@
 /** What the loaded data needs, as far as the `workload` of a program and the release of Milvus tell. */
 
 import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
-import {
-  deploymentLoadOf,
-  memoryOfNode,
-  roomForCopy,
-} from "../../compiler/catalog/sizing/copies.ts";
-import { quantizedAutoindexSince } from "../../compiler/catalog/sizing/indexes.ts";
-import { loaderLimits, memoryFor } from "../../compiler/catalog/sizing/load.ts";
-import { isAtLeast } from "../../compiler/catalog/version.ts";
-import { workloadsOf } from "../../compiler/model/queries.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import { catalogVersion } from "../../compiler/read/cluster/cluster.ts";
-import { settingOf, type View } from "../../compiler/read/view.ts";
+import { deploymentLoadOf, memoryOfNode, roomForCopy } from "../../catalog/sizing/copies.ts";
+import { quantizedAutoindexSince } from "../../catalog/sizing/indexes.ts";
+import { loaderLimits, memoryFor } from "../../catalog/sizing/load.ts";
+import { isAtLeast } from "../../catalog/version.ts";
+import { workloadsOf } from "../../ir/queries.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import { catalogVersion } from "../../view/cluster/cluster.ts";
+import { settingOf, type View } from "../../view/view.ts";
 import { type Snapshot, sideOf } from "./files/snapshot.ts";
 import type { Need } from "./room-effects.ts";
 

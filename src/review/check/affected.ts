@@ -1,9 +1,9 @@
 /** Tells, before any rule has run, whether a changed file may concern a deployment. */
 import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { FoundDeployment } from "../../compiler/read/find/found.ts";
-import { projectsAround } from "../../compiler/read/other-projects.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
+import type { FoundDeployment } from "../../view/find/found.ts";
+import { projectsAround } from "../../view/other-projects.ts";
+import { resolvedOf } from "../../view/value.ts";
 import { objectsBeside } from "../lint/beside.ts";
 import type { LintPlan } from "../lint/lint.ts";
 import { contentOf } from "../repository/files/sources.ts";

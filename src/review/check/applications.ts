@@ -1,11 +1,11 @@
 /** `check` of a program whose Compose file runs in one project with the user's own files. */
 
+import { isFromSource, readStamp } from "../../../targets/shared/stamp.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
-import { isFromSource, readStamp } from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { dockerNetworksOf } from "../../compiler/model/target-settings.ts";
-import { mainNames } from "../../compiler/project/names.ts";
+import { mainNames } from "../../catalog/compose-files.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { dockerNetworksOf } from "../../ir/target-settings.ts";
 import { generated, type Snapshot } from "../changes/files/snapshot.ts";
 import { destinationsOf, fileOf } from "../guard/destinations.ts";
 import { checkMergedProject, mergedViewOf } from "../guard/merged-project.ts";

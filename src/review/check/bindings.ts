@@ -1,9 +1,9 @@
 /** Notes on the findings about open ports where these are published, which their messages do not say. */
 import type { Diagnostic, HostBinding } from "../../base/diagnostics/diagnostic.ts";
-import { clientPort } from "../../compiler/catalog/milvus/roles.ts";
-import { isLoopback } from "../../compiler/model/queries.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { Port, View } from "../../compiler/read/view.ts";
+import { clientPort } from "../../catalog/milvus/roles.ts";
+import { isLoopback } from "../../ir/queries.ts";
+import { currentText } from "../../view/value.ts";
+import type { Port, View } from "../../view/view.ts";
 import { isAboutOpenPort } from "./minor.ts";
 
 export function withBindings(finding: Diagnostic, view: View | undefined): Diagnostic {

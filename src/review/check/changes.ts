@@ -1,11 +1,12 @@
 /** `check` for hooks: of the tracked files, of the deployments that changed files belong to, and against a commit. */
+
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { baseCommitOf, createGitTree } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { type Host, type ListedCommit, UsageError } from "../../base/host/host.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import { mayBeCompose, mayDeployMilvus } from "../../compiler/read/find/signs.ts";
+import { mayBeCompose, mayDeployMilvus } from "../../view/find/signs.ts";
 import { uncheckedNote } from "../lint/unread.ts";
 import { contentOf, isInside } from "../repository/files/sources.ts";
 import { oldFindings } from "./baseline.ts";

@@ -3,8 +3,8 @@ import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts
 import type { FixStatus } from "../../base/diagnostics/render/fixes.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { findUnusedTemplates } from "../../compiler/bind/templates.ts";
-import { isIr } from "../../compiler/compat/diagnostics.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
+import { isIr } from "../../ir/ir-files.ts";
+import type { Resolved } from "../../ir/origins.ts";
 import { checkPasswordsOf } from "../guard/passwords.ts";
 import { refuseEmptyPipes } from "../repository/files/pipes.ts";
 import { Projects } from "../repository/files/projects.ts";

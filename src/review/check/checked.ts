@@ -1,9 +1,9 @@
 /** What `check` hands on about each deployment that it has read whole, so that its findings can be fixed. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { isFor } from "../../compiler/read/allow.ts";
-import type { Reading } from "../../compiler/read/find/found.ts";
-import type { View } from "../../compiler/read/view.ts";
-import type { Environment } from "../../compiler/rules/rule.ts";
+import type { Environment } from "../../compiler/passes/rule.ts";
+import { isFor } from "../../view/allow.ts";
+import type { Reading } from "../../view/find/found.ts";
+import type { View } from "../../view/view.ts";
 import { mergeRepeats } from "../lint/clusters.ts";
 import type { LintResult } from "../lint/lint.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";

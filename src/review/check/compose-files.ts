@@ -1,12 +1,13 @@
 /** A quick look for the user's Compose files near a program. Most have none, and `check` then loads nothing more. */
+
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import type { Span } from "../../base/text/source.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { dockerNetworksOf, outOf } from "../../compiler/model/target-settings.ts";
-import { includersIn, listMainFilesAbove } from "../../compiler/project/candidates.ts";
-import { mainNames, overrideNames } from "../../compiler/project/names.ts";
+import { mainNames, overrideNames } from "../../catalog/compose-files.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { dockerNetworksOf, outOf } from "../../ir/target-settings.ts";
+import { includersIn, listMainFilesAbove } from "../includers/candidates.ts";
 import type { CheckRequest } from "./run.ts";
 
 /** Checks clusters without errors together with the Compose files that add to their output. */

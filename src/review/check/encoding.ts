@@ -1,7 +1,7 @@
 /** Finds the UTF-16 files that milvusc can read, but the tool that deploys them can't. kubectl reads them well. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 import type { LintResult } from "../lint/lint.ts";
 import { byteOrderMarkOf, unusableEncoding } from "../repository/files/sources.ts";
 import type { CheckRun } from "./run.ts";

@@ -1,7 +1,7 @@
 /** Reads how the user has configured the hooks, which pre-commit does not tell them. */
 import type { Host } from "../../base/host/host.ts";
-import { flagAt, itemsAt, textAt } from "../../compiler/read/node.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
+import { flagAt, itemsAt, textAt } from "../../view/node.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import { contentOf } from "../repository/files/sources.ts";
 
 const name = ".pre-commit-config.yaml";

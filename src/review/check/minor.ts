@@ -1,10 +1,11 @@
 /** Keeps the report of YAML files short: which findings are minor, and which need a block of their own. */
+
+import * as security from "../../advice/rules/security/index.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
-import { flagAt } from "../../compiler/read/node.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { exposedMetrics, exposedStore } from "../../compiler/rules/ports/index.ts";
-import type { Environment } from "../../compiler/rules/rule.ts";
-import * as security from "../../compiler/rules/security/index.ts";
+import { exposedMetrics, exposedStore } from "../../compiler/passes/ports/index.ts";
+import type { Environment } from "../../compiler/passes/rule.ts";
+import { flagAt } from "../../view/node.ts";
+import type { View } from "../../view/view.ts";
 
 /** Advice that working deployments do without. Milvus and its clients retry for a while when they start. */
 export const alwaysMinor: readonly string[] = [

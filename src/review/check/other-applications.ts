@@ -1,24 +1,24 @@
 /** Checks applications that are no part of a deployment, such as a Compose project in another folder. */
 
-import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
-import type { Host } from "../../base/host/host.ts";
-import { once } from "../../base/text/once.ts";
-import type { SourceFile } from "../../base/text/source.ts";
-import { deploysMilvus } from "../../compiler/read/find/signs.ts";
-import { readFiles } from "../../compiler/read/read.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
 import {
   clientsIn,
   faultsOf,
   reportFault,
   unreachableMilvus,
-} from "../../compiler/rules/addresses/unreachable-milvus.ts";
-import type { Fault } from "../../compiler/rules/applications/faults.ts";
-import type { Client } from "../../compiler/rules/applications/from-files.ts";
-import { createSpanReport } from "../../compiler/rules/rule.ts";
-import type { LintContext } from "../../compiler/rules/yaml.ts";
+} from "../../advice/rules/addresses/unreachable-milvus.ts";
+import type { Fault } from "../../advice/rules/applications/faults.ts";
+import type { Client } from "../../advice/rules/applications/from-files.ts";
+import type { LintContext } from "../../advice/rules/yaml.ts";
+import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
+import type { Host } from "../../base/host/host.ts";
+import { once } from "../../base/text/once.ts";
+import type { SourceFile } from "../../base/text/source.ts";
+import { createSpanReport } from "../../compiler/passes/rule.ts";
+import { deploysMilvus } from "../../view/find/signs.ts";
+import { readFiles } from "../../view/read.ts";
+import type { View } from "../../view/view.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import { knownCodes } from "../codes.ts";
 import { applyAllows } from "../lint/allow.ts";
 import { contextOf } from "../lint/context.ts";

@@ -3,9 +3,9 @@
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { bindCodes } from "../../compiler/bind/diagnostics.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { chooseTargets } from "../../compiler/model/target-choice.ts";
-import { accessRole, isForCompose, isOpen } from "../../compiler/rules/queries.ts";
+import { accessRole, isForCompose, isOpen } from "../../compiler/passes/queries.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { chooseTargets } from "../../ir/target-choice.ts";
 import type { CheckRun } from "./run.ts";
 
 /** Returns the warnings about each `out` that a build without options would refuse. `--out` ignores it. */

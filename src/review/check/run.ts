@@ -1,7 +1,7 @@
 /** What `check` is asked for, what all its steps share, and what they count. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 import type { FileChoice } from "../repository/deployments/options.ts";
 import type { Projects } from "../repository/files/projects.ts";
 import type { Sources } from "../repository/files/sources.ts";

@@ -2,7 +2,7 @@
 
 import { trackedBelow } from "../../base/host/git.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isIr } from "../../compiler/compat/diagnostics.ts";
+import { isIr } from "../../ir/ir-files.ts";
 import { isProjectFile, isYaml } from "../lint/diagnostics.ts";
 import { programsAbove, usersOfOwnFiles } from "../repository/files/own-files.ts";
 import { standardInput } from "../repository/files/sources.ts";

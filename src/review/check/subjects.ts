@@ -7,13 +7,13 @@ import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { contentHash } from "../../base/text/hash.ts";
 import { once } from "../../base/text/once.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { TargetSetting } from "../../compiler/model/schema.ts";
-import { documentsOf, leavesIn } from "../../compiler/read/leaves.ts";
-import { get, itemsAt, nodeOf, textAt, type YamlNode } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
 import { isWithin } from "../../compiler/syntax/find.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { TargetSetting } from "../../ir/schema.ts";
+import { documentsOf, leavesIn } from "../../view/leaves.ts";
+import { get, itemsAt, nodeOf, textAt, type YamlNode } from "../../view/node.ts";
+import { currentText } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
 import { isAboutOpenPort } from "./minor.ts";
 
 /** These are as bad as the cluster is open, although they are about no port. */

@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
-import { folderOf } from "../../compiler/read/find/units.ts";
+import { folderOf } from "../../view/find/units.ts";
 import type { LintResult } from "../lint/lint.ts";
 import { uncheckedNote } from "../lint/unread.ts";
 import type { FileListing } from "../repository/files/walk.ts";

@@ -10,8 +10,8 @@ import type { Host } from "../../base/host/host.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { loaderOf } from "../../compiler/bind/loader.ts";
-import { isFor } from "../../compiler/read/allow.ts";
-import { deploysMilvus, mentionsMilvus } from "../../compiler/read/find/signs.ts";
+import { isFor } from "../../view/allow.ts";
+import { deploysMilvus, mentionsMilvus } from "../../view/find/signs.ts";
 import { knownCodes } from "../codes.ts";
 import { mergeRepeats } from "../lint/clusters.ts";
 import {

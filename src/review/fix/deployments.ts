@@ -1,17 +1,17 @@
 /** Finds all deployments that may use a file, and reads a deployment again with other texts. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { isSame } from "../../base/fields.ts";
 import { trackedBelow } from "../../base/host/git.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
-import { isSame } from "../../compiler/read/fields.ts";
-import { releasesIn } from "../../compiler/read/find/charts.ts";
-import { findDeployments } from "../../compiler/read/find/deployments.ts";
-import type { Reading } from "../../compiler/read/find/found.ts";
-import type { YamlFile } from "../../compiler/read/node.ts";
-import { readFiles } from "../../compiler/read/read.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { loadYaml, YamlProblem } from "../../compiler/read/yaml.ts";
+import { releasesIn } from "../../view/find/charts.ts";
+import { findDeployments } from "../../view/find/deployments.ts";
+import type { Reading } from "../../view/find/found.ts";
+import type { YamlFile } from "../../view/node.ts";
+import { readFiles } from "../../view/read.ts";
+import type { View } from "../../view/view.ts";
+import { loadYaml, YamlProblem } from "../../view/yaml.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
 import type { CheckRun } from "../check/run.ts";
 import { knownCodes } from "../codes.ts";

@@ -1,8 +1,8 @@
 /** Edits of YAML text that leave all other bytes alone. Each function takes a node as its own file has it. */
 import type { Edit } from "../../base/diagnostics/diagnostic.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
-import { entriesAt, itemsAt, leavesOf, type YamlNode } from "../../compiler/read/node.ts";
-import { commentsIn } from "../../compiler/read/yaml.ts";
+import { entriesAt, itemsAt, leavesOf, type YamlNode } from "../../view/node.ts";
+import { commentsIn } from "../../view/yaml.ts";
 
 /** A finding gets no fix here. The message is the reason, as a clause. */
 export class Unfixable extends Error {

@@ -1,9 +1,9 @@
 /** `check --fix-yaml`: proposes fixes, tries them in memory, and returns the new texts. It writes nothing. */
 
 import { type Diagnostic, type Fix, invariant } from "../../base/diagnostics/diagnostic.ts";
+import { isSame } from "../../base/fields.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { isSame } from "../../compiler/read/fields.ts";
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 import { isAtLeastRank } from "../changes/kind.ts";
 import type { LoadPlatform } from "../changes/platform.ts";
 import type { CheckedDeployment } from "../check/checked.ts";

@@ -1,10 +1,11 @@
 /** What the fixer of a rule gets and returns, and the steps that several fixers share. */
+
+import type { LintContext } from "../../advice/rules/yaml.ts";
 import type { Diagnostic, Edit } from "../../base/diagnostics/diagnostic.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
-import { get, leavesOf, type YamlNode } from "../../compiler/read/node.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
-import type { LintContext } from "../../compiler/rules/yaml.ts";
+import { get, leavesOf, type YamlNode } from "../../view/node.ts";
+import type { View, Workload } from "../../view/view.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import {
   addEntries,
   isEntries,

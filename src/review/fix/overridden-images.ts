@@ -1,13 +1,14 @@
 /** Refuses a new image that would undo the choice of another file, and so might give a store an older release. */
+
+import { isSame } from "../../base/fields.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isReleaseAtLeast, releaseOf } from "../../compiler/catalog/images.ts";
-import { findWithdrawal } from "../../compiler/catalog/stores/withdrawn-images.ts";
-import { isSame } from "../../compiler/read/fields.ts";
-import { folderOf } from "../../compiler/read/find/units.ts";
-import { listPulledImages, type PulledImage } from "../../compiler/read/images.ts";
-import { get, itemsAt, textAt } from "../../compiler/read/node.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
+import { isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
+import { findWithdrawal } from "../../catalog/stores/withdrawn-images.ts";
+import { folderOf } from "../../view/find/units.ts";
+import { listPulledImages, type PulledImage } from "../../view/images.ts";
+import { get, itemsAt, textAt } from "../../view/node.ts";
+import type { View } from "../../view/view.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import { Unfixable } from "./editor.ts";
 import type { Trial } from "./proof.ts";
 

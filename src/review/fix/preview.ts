@@ -2,8 +2,8 @@
 
 import type { Diagnostic, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { backupFirst } from "../../compiler/catalog/stores/withdrawn-images.ts";
-import { folderOf } from "../../compiler/read/find/units.ts";
+import { backupFirst } from "../../catalog/stores/withdrawn-images.ts";
+import { folderOf } from "../../view/find/units.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
 import { isAboutOpenPort } from "../check/minor.ts";
 import { type Candidate, keyOfFinding, proposeFixes, viewsOf } from "./propose.ts";

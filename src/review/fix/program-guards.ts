@@ -1,8 +1,8 @@
 /** The guards of the YAML fixes that a program needs too, because they read the files around it. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
-import { publicationPath, type Resolved } from "../../compiler/model/origins.ts";
-import { currentText } from "../../compiler/read/value.ts";
+import { publicationPath, type Resolved } from "../../ir/origins.ts";
+import { currentText } from "../../view/value.ts";
 import { outputsBesideApplications } from "../check/applications.ts";
 import { mergedViewOf } from "../guard/merged-project.ts";
 import { contextOf } from "../lint/context.ts";

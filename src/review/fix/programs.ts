@@ -8,11 +8,11 @@ import {
 } from "../../base/diagnostics/fix.ts";
 import { type SourceFile, textOfSpan } from "../../base/text/source.ts";
 import type { Checked } from "../../compiler/compile.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { sizeLine, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
-import { findOwnTarget } from "../../compiler/model/target-choice.ts";
 import { withStatements } from "../../compiler/syntax/edit.ts";
 import { clusterAt } from "../../compiler/syntax/find.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { sizeLine, sizeOf, spellOutSize } from "../../ir/size.ts";
+import { findOwnTarget } from "../../ir/target-choice.ts";
 import { compile, loadTargets } from "../programs.ts";
 import { targetEntries } from "../targets.ts";
 

@@ -1,11 +1,11 @@
 /** Compares a deployment before and after some fixes. Each check throws `Unfixable` with its reason. */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { changedPaths, isSame } from "../../base/fields.ts";
 import { once } from "../../base/text/once.ts";
-import { changedPaths, isSame } from "../../compiler/read/fields.ts";
-import { get } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { get } from "../../view/node.ts";
+import { currentText } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
 import { type ComparedViews, compareViews } from "../changes/compare.ts";
 import { isAtLeastRank } from "../changes/kind.ts";
 import { recreatedStore } from "../changes/kinds/data.ts";

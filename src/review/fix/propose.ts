@@ -2,9 +2,9 @@
 import type { Diagnostic, Edit, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
-import type { Reading } from "../../compiler/read/find/found.ts";
-import { readFiles } from "../../compiler/read/read.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import type { Reading } from "../../view/find/found.ts";
+import { readFiles } from "../../view/read.ts";
+import type { View, Workload } from "../../view/view.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
 import { applyAllows } from "../lint/allow.ts";
 import { mostClusters } from "../lint/clusters.ts";

@@ -5,7 +5,7 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
-import { dockerNetworksOf } from "../../compiler/model/target-settings.ts";
+import { dockerNetworksOf } from "../../ir/target-settings.ts";
 import type { Difference } from "../changes/difference.ts";
 import { folderText, hasApplication } from "../repository/files/folders.ts";
 import type { EarlierFiles, NoEarlierFiles } from "./earlier/search.ts";

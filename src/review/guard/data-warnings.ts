@@ -1,7 +1,7 @@
 /** Tells which warnings of a build concern data. `apply` never shortens those. */
 
+import { rules } from "../../advice/rules/index.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { rules } from "../../compiler/rules/index.ts";
 
 /** Warnings about data whose rules are neither in the category `storage` nor marked with a harm. */
 const furtherDataCodes = [

@@ -6,8 +6,8 @@
 import type { Host } from "../../base/host/host.ts";
 import { positionAt } from "../../base/text/lines.ts";
 import type { Span } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { outOf } from "../../compiler/model/target-settings.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { outOf } from "../../ir/target-settings.ts";
 import type { TargetEntry } from "../changes/platform.ts";
 import { targetEntries } from "../targets.ts";
 

@@ -3,12 +3,6 @@
  * alone. milvusc knows its own files by their stamp: a header with the program, cluster, target, path and a hash.
  */
 
-import type { EntryKind, Host } from "../../base/host/host.ts";
-import { staysInside } from "../../base/host/paths.ts";
-import { hasConflict } from "../../base/text/conflicts.ts";
-import { compareText } from "../../base/text/lists.ts";
-import { isNewerRelease, toolVersion } from "../../base/version.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import {
   editedReason,
   isEdited,
@@ -16,9 +10,15 @@ import {
   isWrittenAt,
   readStamp,
   type Stamp,
-} from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { YamlFile } from "../../compiler/read/node.ts";
+} from "../../../targets/shared/stamp.ts";
+import type { EntryKind, Host } from "../../base/host/host.ts";
+import { staysInside } from "../../base/host/paths.ts";
+import { hasConflict } from "../../base/text/conflicts.ts";
+import { compareText } from "../../base/text/lists.ts";
+import { isNewerRelease, toolVersion } from "../../base/version.ts";
+import type { OutputFile } from "../../compiler/artifact.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { YamlFile } from "../../view/node.ts";
 import { entriesOf, places } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 

@@ -3,15 +3,15 @@
  * clusters, and whether the build must be refused.
  */
 
+import { produceAll } from "../../../targets/shared/produce.ts";
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueNotices } from "../../base/diagnostics/notice.ts";
 import { type Host, UsageError } from "../../base/host/host.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { toolVersion } from "../../base/version.ts";
-import { produceAll } from "../../compiler/emit/produce.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { readEnvFiles } from "../../compiler/project/env-files.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { readEnvFiles } from "../../view/project/env-files.ts";
 import type { Difference } from "../changes/difference.ts";
 import { labelOf } from "../changes/subject.ts";
 import { findIncluder, readFolder, sourceFrom } from "../repository/files/folders.ts";

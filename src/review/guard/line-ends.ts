@@ -3,7 +3,7 @@
  * line ends, and they do not run. It also marks data-check.yaml as generated, so that code review folds it.
  */
 import type { Host } from "../../base/host/host.ts";
-import { checkServicesName } from "../../compiler/model/service-names.ts";
+import { checkServicesName } from "../../ir/service-names.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import type { FileState } from "./file-states.ts";
 

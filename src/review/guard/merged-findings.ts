@@ -1,13 +1,13 @@
 /** Words the findings about a merged Compose project for its owner, who cannot edit the emitted file. */
 
+import { storeDialsOf } from "../../advice/rules/addresses/clients.ts";
+import { areConnected, isEmitted } from "../../advice/rules/view-queries.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
-import type { OuterApplication } from "../../compiler/project/search.ts";
-import { entriesAt, spanOfNode } from "../../compiler/read/node.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
-import { storeDialsOf } from "../../compiler/rules/addresses/clients.ts";
-import { areConnected, isEmitted } from "../../compiler/rules/view-queries.ts";
+import { entriesAt, spanOfNode } from "../../view/node.ts";
+import type { View, Workload } from "../../view/view.ts";
+import { loadYaml } from "../../view/yaml.ts";
+import type { OuterApplication } from "../includers/search.ts";
 
 /** Returns the services that a finding is about. */
 export function servicesNamedBy({ params = {}, component }: Diagnostic, view: View): Workload[] {

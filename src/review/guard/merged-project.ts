@@ -3,18 +3,18 @@
  * with the application that includes it. Of the other rules, only those count that find why it would not start.
  */
 
+import { fileRules } from "../../advice/rules/file-rules.ts";
+import { rules } from "../../advice/rules/index.ts";
+import { isEmitted } from "../../advice/rules/view-queries.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
-import type { MergedProject } from "../../compiler/model/reach.ts";
-import { applicationAbove } from "../../compiler/project/search.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
-import { fileRules } from "../../compiler/rules/file-rules.ts";
-import { rules } from "../../compiler/rules/index.ts";
-import { isEmitted } from "../../compiler/rules/view-queries.ts";
+import type { MergedProject } from "../../ir/reach.ts";
+import { currentText } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
+import { applicationAbove } from "../includers/search.ts";
 import { applyAllows } from "../lint/allow.ts";
 import { checkClusters } from "../lint/clusters.ts";
 import {

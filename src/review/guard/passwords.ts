@@ -4,13 +4,13 @@ import { createReport, diagnosticOf } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { commonFolder, followLinks, staysInside } from "../../base/host/paths.ts";
+import { untrackingCaveat } from "../../base/text/gitignore.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
-import { passwordFileCodes } from "../../compiler/emit/own-values/codes.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { hasParentChart, passwordsOf } from "../../compiler/model/own-values.ts";
-import { untrackingCaveat } from "../../compiler/project/gitignore.ts";
+import { passwordFileCodes } from "../../compiler/resolve/own-value-codes.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { hasParentChart, passwordsOf } from "../../ir/own-values.ts";
 import { targetEntries } from "../targets.ts";
 import { destinationsOf, fromHere, realFolder } from "./destinations.ts";
 import { exposureOf, hasSecrets, listSecretFiles } from "./secret-files.ts";
@@ -72,7 +72,7 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
   if (reading.kind !== "text") return [];
 
   const source = { name: path, text: reading.text };
-  const { verifyPasswords } = await import("../../compiler/read/passwords.ts");
+  const { verifyPasswords } = await import("../../view/passwords.ts");
   const verified = verifyPasswords(source, {
     ...passwords,
     hasParent: hasParentChart(deployment, output.target),

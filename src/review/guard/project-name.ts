@@ -2,15 +2,15 @@
 
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { settingsNamed } from "../../compiler/model/target-settings.ts";
-import { envFileOf } from "../../compiler/project/env-files.ts";
-import { nameCaveat } from "../../compiler/project/names.ts";
-import { applicationAbove } from "../../compiler/project/search.ts";
-import { textAt } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
+import { nameCaveat } from "../../catalog/compose-files.ts";
+import { settingsNamed } from "../../ir/target-settings.ts";
+import { textAt } from "../../view/node.ts";
+import { envFileOf } from "../../view/project/env-files.ts";
+import { currentText } from "../../view/value.ts";
 import { includeCodes } from "../changes/diagnostics.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
 import { overriddenProjectName } from "../changes/pair.ts";
+import { applicationAbove } from "../includers/search.ts";
 
 const code = "ignored-project";
 

@@ -6,8 +6,8 @@
 import type { Host } from "../../base/host/host.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { Given } from "../../compiler/read/view.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { Given } from "../../view/view.ts";
 import type { YamlFolder } from "../changes/files/snapshot.ts";
 import type { LoadPlatform, TargetEntry } from "../changes/platform.ts";
 import { readFolder } from "../repository/files/folders.ts";

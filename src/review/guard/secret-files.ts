@@ -5,9 +5,9 @@ import { secretParts } from "../../base/diagnostics/secrets/range.ts";
 import { askGitIfPresent } from "../../base/host/git-command.ts";
 import { GitError, type Host } from "../../base/host/host.ts";
 import { followLinks } from "../../base/host/paths.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { clientLogin, partsOf } from "../../compiler/model/queries.ts";
-import type { Component, Deployment } from "../../compiler/model/schema.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { clientLogin, partsOf } from "../../ir/queries.ts";
+import type { Component, Deployment } from "../../ir/schema.ts";
 
 /** Returns whether a Compose project of this cluster can have a secret in a file. */
 export function hasSecrets(deployment: Deployment): boolean {
@@ -66,7 +66,7 @@ export async function listSecretFiles(
   const { nameSecretVariables, secretFileSource } = await import(
     "../../../targets/compose/text.ts"
   );
-  const { readEnvFiles, valueIn } = await import("../../compiler/project/env-files.ts");
+  const { readEnvFiles, valueIn } = await import("../../view/project/env-files.ts");
   const { findIncluder } = await import("../repository/files/folders.ts");
   const { deployment } = resolved;
   const keys = deployment.secrets.flatMap(({ name, keys }) =>

@@ -4,15 +4,15 @@
  */
 import { layOut } from "../../../targets/compose/layout.ts";
 import { renderText } from "../../../targets/compose/text.ts";
+import { leastLengths, shortCredentials } from "../../advice/rules/security/short-credentials.ts";
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { loginIn } from "../../compiler/model/queries.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import { readVariables } from "../../compiler/project/variables.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import { leastLengths, shortCredentials } from "../../compiler/rules/security/short-credentials.ts";
+import { loginIn } from "../../ir/queries.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import { readVariables } from "../../view/project/variables.ts";
+import { resolvedOf } from "../../view/value.ts";
 
 export function shortLogins(
   deployment: Deployment,

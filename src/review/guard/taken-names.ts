@@ -1,11 +1,11 @@
 /** Warns if a program gives a service, on a network that it shares, the name of another project's service. */
 
+import { ambiguousHost, describeClash } from "../../advice/rules/addresses/ambiguous-host.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { findNameClashes } from "../../compiler/read/shared-names.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import { ambiguousHost, describeClash } from "../../compiler/rules/addresses/ambiguous-host.ts";
-import { joinsOf } from "../../compiler/rules/networks/joins.ts";
-import { createSpanReport } from "../../compiler/rules/rule.ts";
+import { joinsOf } from "../../compiler/passes/networks/joins.ts";
+import { createSpanReport } from "../../compiler/passes/rule.ts";
+import { findNameClashes } from "../../view/shared-names.ts";
+import { currentText } from "../../view/value.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
 
 /** Returns a warning for each such name, at the `join` or `network` that puts the service there. */

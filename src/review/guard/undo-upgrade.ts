@@ -4,12 +4,12 @@
  * files if it has them, and otherwise they are built again.
  */
 
+import { mainFiles, readStamp } from "../../../targets/shared/stamp.ts";
 import { index, openHistory } from "../../base/host/git-history.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isAtLeast } from "../../compiler/catalog/version.ts";
-import { mainFiles, readStamp } from "../../compiler/emit/stamp.ts";
+import { isAtLeast } from "../../catalog/version.ts";
 import type { Difference } from "../changes/difference.ts";
 import { sourcesOf } from "../changes/files/snapshot.ts";
 import { isUnaccepted } from "../changes/kind.ts";

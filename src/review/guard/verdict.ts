@@ -7,14 +7,14 @@ import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts
 import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import type { Host } from "../../base/host/host.ts";
-import type { MergedProject } from "../../compiler/model/reach.ts";
-import { applicationAbove } from "../../compiler/project/search.ts";
+import type { MergedProject } from "../../ir/reach.ts";
 import type { Difference } from "../changes/difference.ts";
 import { isUnaccepted } from "../changes/kind.ts";
 import { removalSteps } from "../changes/procedures/removal.ts";
 import { withRefusalsOfBuild } from "../changes/refusal-report.ts";
 import { allowancesFor, diagnose } from "../changes/report.ts";
 import { gapsOf } from "../changes/verdict.ts";
+import { applicationAbove } from "../includers/search.ts";
 import type { FolderComparison } from "./compare.ts";
 import { withoutRevivedAllows } from "./earlier/revived-allows.ts";
 import type { FileState } from "./file-states.ts";

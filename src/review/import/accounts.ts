@@ -1,4 +1,4 @@
-import type { Value } from "../../compiler/read/value.ts";
+import type { Value } from "../../view/value.ts";
 import type { Note } from "./draft.ts";
 import type { Difference, Entry } from "./ledger.ts";
 import { isConfidential, isPublicLogin } from "./statements/passwords.ts";

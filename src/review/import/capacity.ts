@@ -1,10 +1,10 @@
 /** Refuses a program that would run less than the files do. A line in the report is too easy to overlook. */
 
 import { listed } from "../../base/text/lists.ts";
-import { isGroupRole } from "../../compiler/catalog/milvus/groups.ts";
-import { groupVariable } from "../../compiler/model/groups.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { isGroupRole } from "../../catalog/milvus/groups.ts";
+import { groupVariable } from "../../ir/groups.ts";
+import { resolvedOf } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import type { Obstacle } from "./draft.ts";
 import { successorOf } from "./ledger.ts";
 

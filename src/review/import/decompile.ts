@@ -5,14 +5,14 @@
 
 import { compareText } from "../../base/text/lists.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
-import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
-import { roleNames } from "../../compiler/catalog/products.ts";
-import { findLine, isNewerSeries, stableVersion } from "../../compiler/catalog/version.ts";
+import { withoutGroup } from "../../catalog/milvus/groups.ts";
+import { roleNames } from "../../catalog/products.ts";
+import { findLine, isNewerSeries, stableVersion } from "../../catalog/version.ts";
 import { type Resolution, resolve } from "../../compiler/compile.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import { flagAt, get } from "../../compiler/read/node.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import type { Given, View, Workload } from "../../compiler/read/view.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import { flagAt, get } from "../../view/node.ts";
+import { resolvedOf } from "../../view/value.ts";
+import type { Given, View, Workload } from "../../view/view.ts";
 import type { Dialect, Draft, Note, Obstacle, Sharing } from "./draft.ts";
 import {
   block,

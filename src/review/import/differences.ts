@@ -1,5 +1,5 @@
-import { resolvedOf, type Value } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { resolvedOf, type Value } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 import { shownStore } from "../changes/stores.ts";
 import type { Note } from "./draft.ts";
 import { clientRole } from "./statements/values.ts";

@@ -1,8 +1,8 @@
 /** What the parts of the decompiler share, and what a target adds to it. */
 
 import type { Span } from "../../base/text/source.ts";
-import type { Component, Deployment } from "../../compiler/model/schema.ts";
-import type { Given, View, Workload } from "../../compiler/read/view.ts";
+import type { Component, Deployment } from "../../ir/schema.ts";
+import type { Given, View, Workload } from "../../view/view.ts";
 import type { Maybe } from "./statement.ts";
 
 /** A line of the report. It never quotes a value that may be a password. */

@@ -1,14 +1,14 @@
 /** The entries that all formats have: variables, Milvus' configuration, and the leaves of a tree. */
 
-import { findKey, isReadBy } from "../../compiler/catalog/configuration.ts";
-import { credentialVariables } from "../../compiler/catalog/products.ts";
-import { isKnownSetting } from "../../compiler/catalog/public-values.ts";
-import { mayHaveNewKeys } from "../../compiler/catalog/version.ts";
-import { catalogVersion } from "../../compiler/read/cluster/cluster.ts";
-import { belowMilvus } from "../../compiler/read/cluster/settings.ts";
-import { spanOfNode, type YamlNode } from "../../compiler/read/node.ts";
-import { known, type Value } from "../../compiler/read/value.ts";
-import type { Setting, View, Workload } from "../../compiler/read/view.ts";
+import { findKey, isReadBy } from "../../catalog/configuration.ts";
+import { credentialVariables } from "../../catalog/products.ts";
+import { isKnownSetting } from "../../catalog/public-values.ts";
+import { mayHaveNewKeys } from "../../catalog/version.ts";
+import { catalogVersion } from "../../view/cluster/cluster.ts";
+import { belowMilvus } from "../../view/cluster/settings.ts";
+import { spanOfNode, type YamlNode } from "../../view/node.ts";
+import { known, type Value } from "../../view/value.ts";
+import type { Setting, View, Workload } from "../../view/view.ts";
 import { type Entry, entryOf } from "./ledger.ts";
 import { isDefault } from "./statements/config.ts";
 

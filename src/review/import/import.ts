@@ -3,8 +3,8 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { readView } from "../../compiler/read/read.ts";
-import type { Given } from "../../compiler/read/view.ts";
+import { readView } from "../../view/read.ts";
+import type { Given } from "../../view/view.ts";
 import type { OldFiles, Workaround } from "./importer.ts";
 import { type ImportPlan, type ImportResult, isYamlName, missing } from "./plan.ts";
 import { notWholeDeployment, unreadable } from "./refusals.ts";

@@ -1,8 +1,8 @@
 /** What a target adds to an import. */
 
 import type { SourceFile } from "../../base/text/source.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import type { Given, View } from "../../compiler/read/view.ts";
+import type { OutputFile } from "../../compiler/artifact.ts";
+import type { Given, View } from "../../view/view.ts";
 import type { TargetEntry } from "../changes/platform.ts";
 import type { Step } from "../changes/step.ts";
 import type { Adopter } from "./adopt/adopter.ts";

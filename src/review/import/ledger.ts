@@ -4,9 +4,9 @@
  */
 
 import type { Span } from "../../base/text/source.ts";
-import { findOwnerJobs } from "../../compiler/read/cluster/owner-jobs.ts";
-import { known, type Value } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { findOwnerJobs } from "../../view/cluster/owner-jobs.ts";
+import { known, type Value } from "../../view/value.ts";
+import type { View, Workload } from "../../view/view.ts";
 
 /** One value of a deployment. */
 export interface Entry {

@@ -1,6 +1,6 @@
 /** Takes the command of a server apart. */
-import { programOf } from "../../compiler/read/cluster/commands.ts";
-import { known, type Value } from "../../compiler/read/value.ts";
+import { programOf } from "../../view/cluster/commands.ts";
+import { known, type Value } from "../../view/value.ts";
 
 export interface CommandParts {
   readonly operands: readonly Value[];

@@ -2,9 +2,9 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { Surroundings } from "../../compiler/read/other-projects.ts";
-import type { Given } from "../../compiler/read/view.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { Surroundings } from "../../view/other-projects.ts";
+import type { Given } from "../../view/view.ts";
 import type { LoadPlatform } from "../changes/platform.ts";
 import type { Script } from "../changes/procedures/script.ts";
 import type { Imported } from "./imported.ts";

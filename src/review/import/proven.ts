@@ -1,13 +1,13 @@
 /** Writes the program for Compose files, emits it, reads that back, and compares it with them. */
 
+import { produce } from "../../../targets/shared/produce.ts";
 import { invariant } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import { produce } from "../../compiler/emit/produce.ts";
-import { projectsAround } from "../../compiler/read/other-projects.ts";
-import { readView } from "../../compiler/read/read.ts";
-import { currentText, resolvedOf, variableNamesOf } from "../../compiler/read/value.ts";
-import type { Disk, Given, View } from "../../compiler/read/view.ts";
+import type { OutputFile } from "../../compiler/artifact.ts";
+import { projectsAround } from "../../view/other-projects.ts";
+import { readView } from "../../view/read.ts";
+import { currentText, resolvedOf, variableNamesOf } from "../../view/value.ts";
+import type { Disk, Given, View } from "../../view/view.ts";
 import { lostCapacity, unevenComponents } from "./capacity.ts";
 import { decompile } from "./decompile.ts";
 import type { Note, Obstacle } from "./draft.ts";

@@ -1,10 +1,10 @@
 /** `import --check`: compares a program that may have been edited with the Compose files that it will replace. */
 
+import { produce } from "../../../targets/shared/produce.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { produce } from "../../compiler/emit/produce.ts";
-import { readView } from "../../compiler/read/read.ts";
+import { readView } from "../../view/read.ts";
 import { withCauseAndAcceptance } from "../changes/difference.ts";
 import { generated } from "../changes/files/snapshot.ts";
 import { isUnaccepted } from "../changes/kind.ts";

@@ -1,13 +1,13 @@
 /** The report of an import. It names lines instead of quoting them, because they may hold passwords. */
 
+import { membersOf } from "../../advice/rules/view-queries.ts";
 import { positionAt } from "../../base/text/lines.ts";
 import { listed } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
-import { adviseSuccessor } from "../../compiler/catalog/stores/withdrawn-images.ts";
-import { findSuccessor, listWithdrawnImages } from "../../compiler/read/images.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { membersOf } from "../../compiler/rules/view-queries.ts";
+import { adviseSuccessor } from "../../catalog/stores/withdrawn-images.ts";
+import { findSuccessor, listWithdrawnImages } from "../../view/images.ts";
+import type { View } from "../../view/view.ts";
 import type { Script, ScriptPart } from "../changes/procedures/script.ts";
 import { untilFailure } from "../changes/shell.ts";
 import type { Step } from "../changes/step.ts";

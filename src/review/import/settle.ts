@@ -1,12 +1,12 @@
 /** Makes a decompiled program compile, by dropping the settings that the language or the target cannot express. */
 
+import { rules } from "../../advice/rules/index.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { check } from "../../compiler/compile.ts";
-import type { Target } from "../../compiler/emit/target.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { rules } from "../../compiler/rules/index.ts";
+import type { Target } from "../../compiler/target.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { View } from "../../view/view.ts";
 import { resolveProgram } from "./decompile.ts";
 import type { Note } from "./draft.ts";
 import {

@@ -1,9 +1,9 @@
 /** The report of a Compose import on one screen. It leaves out only what is known to be routine. */
 
 import { counted, listed } from "../../base/text/lists.ts";
-import { itemsAt } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { itemsAt } from "../../view/node.ts";
+import { currentText } from "../../view/value.ts";
+import type { View } from "../../view/view.ts";
 import { accountsOf, rows } from "./accounts.ts";
 import { interfaceOf } from "./differences.ts";
 import type { Note } from "./draft.ts";

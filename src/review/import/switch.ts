@@ -1,7 +1,7 @@
 /** The import of Compose: chooses where the emitted files go and how the owner switches to them, and reports it. */
 
 import { hasErrors, isError } from "../../base/diagnostics/diagnostic.ts";
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 import type { Step } from "../changes/step.ts";
 import { accountsOf } from "./accounts.ts";
 import { newSharedNames, whatChanges, whatStays } from "./differences.ts";

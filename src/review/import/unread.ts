@@ -1,22 +1,22 @@
 /** What keeps any program from being proven right for a view. */
 
 import { type Span, textOfSpan } from "../../base/text/source.ts";
-import { isReleaseAtLeast, releaseOf } from "../../compiler/catalog/images.ts";
+import { isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import {
   isTooOldSeaweed,
   minioWithoutFiles,
   oldestMinioOfPrograms,
   oldestSeaweedOfPrograms,
-} from "../../compiler/catalog/stores/store-releases.ts";
-import { findLine, isAtLeast, lines } from "../../compiler/catalog/version.ts";
-import { resolvedOf, type Value } from "../../compiler/read/value.ts";
+} from "../../catalog/stores/store-releases.ts";
+import { findLine, isAtLeast, lines } from "../../catalog/version.ts";
+import { resolvedOf, type Value } from "../../view/value.ts";
 import {
   type Store,
   type UnreadReason,
   unreadReasonsOf,
   type View,
   type Workload,
-} from "../../compiler/read/view.ts";
+} from "../../view/view.ts";
 import type { Obstacle } from "./draft.ts";
 import { serversOf } from "./statements/stores.ts";
 

@@ -3,9 +3,9 @@
 import { createReport } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { coversCode, isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts";
-import { type Allow, allowsOf, disposalCode, isFor } from "../../compiler/read/allow.ts";
-import type { View } from "../../compiler/read/view.ts";
-import { ruleCodes } from "../../compiler/rules/run.ts";
+import { ruleCodes } from "../../compiler/passes/run.ts";
+import { type Allow, allowsOf, disposalCode, isFor } from "../../view/allow.ts";
+import type { View } from "../../view/view.ts";
 import { acceptsChange, shortHandoverCode } from "../changes/diagnostics.ts";
 import { fileCodes } from "./diagnostics.ts";
 

@@ -1,11 +1,12 @@
 /** Checks the application in a folder's main Compose file against a Milvus in a file beside it. */
+
+import { dialsOf } from "../../advice/rules/addresses/clients.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
-import { fileBeside } from "../../compiler/read/find/charts.ts";
-import type { FoundDeployment } from "../../compiler/read/find/found.ts";
-import { get } from "../../compiler/read/node.ts";
-import { readFiles } from "../../compiler/read/read.ts";
-import { dialsOf } from "../../compiler/rules/addresses/clients.ts";
+import { fileBeside } from "../../view/find/charts.ts";
+import type { FoundDeployment } from "../../view/find/found.ts";
+import { get } from "../../view/node.ts";
+import { readFiles } from "../../view/read.ts";
 import { type ClusterPlan, checkClusters } from "./clusters.ts";
 
 /** The faults that occur whether the two files start with one command or with two. */

@@ -1,8 +1,8 @@
 /** Tells which findings in Helm values rest on the version of the chart that milvusc has assumed. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { listFittingCharts } from "../../compiler/catalog/charts/assumed.ts";
-import { readFiles } from "../../compiler/read/read.ts";
-import type { Reader, View } from "../../compiler/read/view.ts";
+import { listFittingCharts } from "../../catalog/charts/assumed.ts";
+import { readFiles } from "../../view/read.ts";
+import type { Reader, View } from "../../view/view.ts";
 import { type ClusterPlan, checkClusters } from "./clusters.ts";
 
 /** These name their assumptions themselves. */

@@ -1,15 +1,15 @@
 /** Manifests beside Helm values or the operator's resource that act on its Milvus: Services, routes and the like. */
 
+import { routeKinds } from "../../advice/rules/routes.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { FoundDeployment } from "../../compiler/read/find/found.ts";
-import { folderOf } from "../../compiler/read/find/units.ts";
-import { listBackends } from "../../compiler/read/kubernetes/backends.ts";
-import { objectsIn } from "../../compiler/read/kubernetes/objects.ts";
-import type { YamlNode } from "../../compiler/read/node.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
-import { routeKinds } from "../../compiler/rules/routes.ts";
+import type { FoundDeployment } from "../../view/find/found.ts";
+import { folderOf } from "../../view/find/units.ts";
+import { listBackends } from "../../view/kubernetes/backends.ts";
+import { objectsIn } from "../../view/kubernetes/objects.ts";
+import type { YamlNode } from "../../view/node.ts";
+import { resolvedOf } from "../../view/value.ts";
+import { loadYaml } from "../../view/yaml.ts";
 
 const kinds = [...routeKinds, "Service", "Deployment", "HorizontalPodAutoscaler", "NetworkPolicy"];
 const hasKind = new RegExp(`^kind: *["']?(?:${kinds.join("|")})\\b`, "m");

@@ -1,19 +1,19 @@
 /** Checks one deployment: view → findings of the file rules and of the rules for programs. */
 
+import { withoutDeadOpenings } from "../../advice/rules/addresses/wrong-port.ts";
+import { fileRules } from "../../advice/rules/file-rules.ts";
+import { rules } from "../../advice/rules/index.ts";
+import { invalidField, unknownField } from "../../advice/rules/keys/index.ts";
 import { createCollector, type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";
-import { roleNames } from "../../compiler/catalog/products.ts";
-import { pasteHelp } from "../../compiler/read/diagnostics.ts";
-import { deploysMilvus, isForOperator } from "../../compiler/read/find/signs.ts";
-import type { YamlFile, YamlNode } from "../../compiler/read/node.ts";
-import { readFiles } from "../../compiler/read/read.ts";
-import type { Given, Reader, View } from "../../compiler/read/view.ts";
-import { withoutDeadOpenings } from "../../compiler/rules/addresses/wrong-port.ts";
-import { fileRules } from "../../compiler/rules/file-rules.ts";
-import { rules } from "../../compiler/rules/index.ts";
-import { invalidField, unknownField } from "../../compiler/rules/keys/index.ts";
-import { createSpanReport, type Environment } from "../../compiler/rules/rule.ts";
+import { roleNames } from "../../catalog/products.ts";
+import { createSpanReport, type Environment } from "../../compiler/passes/rule.ts";
+import { pasteHelp } from "../../view/diagnostics.ts";
+import { deploysMilvus, isForOperator } from "../../view/find/signs.ts";
+import type { YamlFile, YamlNode } from "../../view/node.ts";
+import { readFiles } from "../../view/read.ts";
+import type { Given, Reader, View } from "../../view/view.ts";
 import { applyAllows } from "./allow.ts";
 import { contextOf } from "./context.ts";
 import { checkAsProgram, refusedValue } from "./program.ts";

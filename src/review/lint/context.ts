@@ -1,15 +1,15 @@
 /** What the checks of one deployment share: its view, and how much of it could be read. */
 
-import { originOf } from "../../compiler/catalog/image-traits.ts";
-import { lineName, lineNamed } from "../../compiler/catalog/version.ts";
-import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
-import { get } from "../../compiler/read/node.ts";
-import { projectsAround } from "../../compiler/read/other-projects.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { Given, Reader, Store, Unread, View, Workload } from "../../compiler/read/view.ts";
-import { isWhole } from "../../compiler/rules/pods.ts";
-import type { Environment } from "../../compiler/rules/rule.ts";
-import type { LintContext } from "../../compiler/rules/yaml.ts";
+import { isWhole } from "../../advice/rules/pods.ts";
+import type { LintContext } from "../../advice/rules/yaml.ts";
+import { originOf } from "../../catalog/image-traits.ts";
+import { lineName, lineNamed } from "../../catalog/version.ts";
+import type { Environment } from "../../compiler/passes/rule.ts";
+import { listPrereleases } from "../../view/cluster/cluster.ts";
+import { get } from "../../view/node.ts";
+import { projectsAround } from "../../view/other-projects.ts";
+import { currentText } from "../../view/value.ts";
+import type { Given, Reader, Store, Unread, View, Workload } from "../../view/view.ts";
 import { mountedFile } from "./mounted.ts";
 
 export function contextOf(

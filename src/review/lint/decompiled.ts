@@ -1,14 +1,14 @@
 /** Where a decompiled program is not what the files say: it has one kind of each component, and our defaults. */
 
+import { chartVariables } from "../../advice/rules/view-queries.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { productOf } from "../../compiler/catalog/products.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { Component } from "../../compiler/model/schema.ts";
-import { etcdOption } from "../../compiler/read/cluster/commands.ts";
-import { decidesKey } from "../../compiler/read/cluster/settings.ts";
-import { isSameValue, known } from "../../compiler/read/value.ts";
-import type { Setting, Variable, View, Workload } from "../../compiler/read/view.ts";
-import { chartVariables } from "../../compiler/rules/view-queries.ts";
+import { productOf } from "../../catalog/products.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { Component } from "../../ir/schema.ts";
+import { etcdOption } from "../../view/cluster/commands.ts";
+import { decidesKey } from "../../view/cluster/settings.ts";
+import { isSameValue, known } from "../../view/value.ts";
+import type { Setting, Variable, View, Workload } from "../../view/view.ts";
 
 /** By product, the values of a subchart that it passes on as variables. */
 const variablesOfValues: Readonly<Record<string, Readonly<Record<string, string>>>> = {

@@ -1,7 +1,8 @@
 /** The codes about the check of YAML files itself. Every run loads this file, so it imports no reader. */
+
+import { values } from "../../advice/rules/yaml-examples.ts";
 import { defineCodes, message } from "../../base/diagnostics/define.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { values } from "../../compiler/rules/yaml-examples.ts";
 
 /** The chart's own MinIO is withdrawn, which would be a second finding. */
 const publicMinio =

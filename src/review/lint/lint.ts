@@ -8,10 +8,10 @@ import {
 } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
-import { findDeployments } from "../../compiler/read/find/deployments.ts";
-import type { FileFacts, FindPlan, FoundDeployment } from "../../compiler/read/find/found.ts";
-import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { findDeployments } from "../../view/find/deployments.ts";
+import type { FileFacts, FindPlan, FoundDeployment } from "../../view/find/found.ts";
+import type { Installation } from "../../view/kubernetes/embedded.ts";
+import type { View } from "../../view/view.ts";
 import { checkMainApplication } from "./application.ts";
 import { markChartAssumptions } from "./assumed-chart.ts";
 import { isForOtherRelease, objectsBeside } from "./beside.ts";

@@ -1,11 +1,12 @@
 /** Reads a YAML file that is mounted into a container. */
-import type { Layer } from "../../compiler/read/cluster/settings.ts";
-import { layerOfFile } from "../../compiler/read/cluster/settings-files.ts";
-import { readMounted } from "../../compiler/read/kubernetes/mounts.ts";
-import { mountOf } from "../../compiler/read/paths.ts";
-import { resolvedOf, unknown } from "../../compiler/read/value.ts";
-import type { Given, View, Workload } from "../../compiler/read/view.ts";
-import { objectsOf } from "../../compiler/rules/pods.ts";
+
+import { objectsOf } from "../../advice/rules/pods.ts";
+import type { Layer } from "../../view/cluster/settings.ts";
+import { layerOfFile } from "../../view/cluster/settings-files.ts";
+import { readMounted } from "../../view/kubernetes/mounts.ts";
+import { mountOf } from "../../view/paths.ts";
+import { resolvedOf, unknown } from "../../view/value.ts";
+import type { Given, View, Workload } from "../../view/view.ts";
 
 /** Undefined if nothing is mounted there, or if the mounted folder or ConfigMap has no such file. */
 export function mountedFile(

@@ -1,7 +1,7 @@
 /** A parent chart's templates may read values that Milvus' chart does not. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../base/text/source.ts";
-import type { View } from "../../compiler/read/view.ts";
+import type { View } from "../../view/view.ts";
 
 /** Drops `unknown-chart-key` for keys that the templates beside the values read. */
 export function withoutOwnKeys(

@@ -1,20 +1,20 @@
 /** Runs the rules for programs on a view: decompiles it, checks the program, and moves the findings to the YAML. */
 
+import { fileRules } from "../../advice/rules/file-rules.ts";
+import { rules } from "../../advice/rules/index.ts";
+import { isCopiedKey, likelyVersion } from "../../advice/rules/view-queries.ts";
+import type { LintContext, ViaProgram, Wording } from "../../advice/rules/yaml.ts";
 import { withDataWarning } from "../../base/diagnostics/data-warnings.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";
-import { environmentName } from "../../compiler/catalog/configuration.ts";
-import { roleNames } from "../../compiler/catalog/products.ts";
-import { lineName, lineOf, stableVersion } from "../../compiler/catalog/version.ts";
+import { environmentName } from "../../catalog/configuration.ts";
+import { roleNames } from "../../catalog/products.ts";
+import { lineName, lineOf, stableVersion } from "../../catalog/version.ts";
 import { check } from "../../compiler/compile.ts";
-import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
-import { known, resolvedOf, type Value } from "../../compiler/read/value.ts";
-import { settingOf, type Unread, type View } from "../../compiler/read/view.ts";
-import { fileRules } from "../../compiler/rules/file-rules.ts";
-import { rules } from "../../compiler/rules/index.ts";
-import { isCopiedKey, likelyVersion } from "../../compiler/rules/view-queries.ts";
-import type { LintContext, ViaProgram, Wording } from "../../compiler/rules/yaml.ts";
+import { listPrereleases } from "../../view/cluster/cluster.ts";
+import { known, resolvedOf, type Value } from "../../view/value.ts";
+import { settingOf, type Unread, type View } from "../../view/view.ts";
 import { type Decompiled, decompile, resolveCached } from "../import/decompile.ts";
 import { originalPort } from "../import/statements/ports.ts";
 import { ledBy, unrepresented, withoutDefaults, withValuesAsVariables } from "./decompiled.ts";

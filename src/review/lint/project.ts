@@ -11,18 +11,11 @@ import { isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts"
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
-import type { Allow } from "../../compiler/read/allow.ts";
-import { pasteHelp } from "../../compiler/read/diagnostics.ts";
-import {
-  entriesAt,
-  flagAt,
-  get,
-  spanOfNode,
-  textAt,
-  type YamlNode,
-} from "../../compiler/read/node.ts";
-import { parseYaml, YamlProblem } from "../../compiler/read/yaml.ts";
-import type { Environment } from "../../compiler/rules/rule.ts";
+import type { Environment } from "../../compiler/passes/rule.ts";
+import type { Allow } from "../../view/allow.ts";
+import { pasteHelp } from "../../view/diagnostics.ts";
+import { entriesAt, flagAt, get, spanOfNode, textAt, type YamlNode } from "../../view/node.ts";
+import { parseYaml, YamlProblem } from "../../view/yaml.ts";
 import { projectCodes } from "./diagnostics.ts";
 import { meetsRequirement } from "./required-version.ts";
 

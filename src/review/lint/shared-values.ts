@@ -1,7 +1,7 @@
 /** Findings in the values.yaml of a parent chart, over which each environment lays its own values. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../base/text/lists.ts";
-import type { FoundDeployment } from "../../compiler/read/find/found.ts";
+import type { FoundDeployment } from "../../view/find/found.ts";
 
 /** A deployment, whose `diagnostics` are its findings. */
 type CheckedValues = Pick<FoundDeployment, "sources" | "base" | "view" | "diagnostics">;

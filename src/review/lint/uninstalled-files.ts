@@ -1,13 +1,13 @@
 /** Finds the files next to generated Helm values that a hand-written release leaves out. */
 
 import type { Load, SourceFile } from "../../base/text/source.ts";
-import { startScriptFile } from "../../compiler/model/start-script.ts";
-import { fileBeside, waysToTop } from "../../compiler/read/find/charts.ts";
-import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
-import { bodyOf } from "../../compiler/read/kubernetes/tool-object.ts";
-import { itemsAt, textAt, type YamlFile, type YamlNode } from "../../compiler/read/node.ts";
-import { normalPath } from "../../compiler/read/paths.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
+import { startScriptFile } from "../../ir/start-script.ts";
+import { fileBeside, waysToTop } from "../../view/find/charts.ts";
+import type { Installation } from "../../view/kubernetes/embedded.ts";
+import { bodyOf } from "../../view/kubernetes/tool-object.ts";
+import { itemsAt, textAt, type YamlFile, type YamlNode } from "../../view/node.ts";
+import { normalPath } from "../../view/paths.ts";
+import { loadYaml } from "../../view/yaml.ts";
 
 interface Companion {
   readonly name: string;

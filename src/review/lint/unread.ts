@@ -1,5 +1,8 @@
 /** The note `partly-checked`: what the files do not show, so that no rule could look at it. */
 
+import { dialledHosts } from "../../advice/rules/dialled.ts";
+import { isWhole, objectNamed } from "../../advice/rules/pods.ts";
+import type { LintContext } from "../../advice/rules/yaml.ts";
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
@@ -7,13 +10,10 @@ import {
   chartRepository,
   describeUnknownChart,
   lastKnownChartBefore,
-} from "../../compiler/catalog/charts/index.ts";
-import { isNewerSeries, lineOf } from "../../compiler/catalog/version.ts";
-import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
-import { type Unread, unreadClausesOf, type View } from "../../compiler/read/view.ts";
-import { dialledHosts } from "../../compiler/rules/dialled.ts";
-import { isWhole, objectNamed } from "../../compiler/rules/pods.ts";
-import type { LintContext } from "../../compiler/rules/yaml.ts";
+} from "../../catalog/charts/index.ts";
+import { isNewerSeries, lineOf } from "../../catalog/version.ts";
+import { listPrereleases } from "../../view/cluster/cluster.ts";
+import { type Unread, unreadClausesOf, type View } from "../../view/view.ts";
 import { fileCodes } from "./diagnostics.ts";
 
 export type UnreadPart = Pick<Unread, "why" | "at"> & { readonly help?: string | undefined };

@@ -1,8 +1,8 @@
 /** Rules quote the name of a workload. In Kubernetes manifests, that name starts with the kind. */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { objectsIn, titleOf } from "../../compiler/read/kubernetes/objects.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { objectsIn, titleOf } from "../../view/kubernetes/objects.ts";
+import type { View } from "../../view/view.ts";
 
 /** Returns the findings with `StatefulSet "etcd"` instead of `"StatefulSet etcd"`. */
 export function withKindsOutsideQuotes(

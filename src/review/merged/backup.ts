@@ -1,19 +1,19 @@
 /** A backup is planned from the statements. This names the own values that it would need too. */
 
+import { bindings } from "../../../targets/shared/kubernetes/identity.ts";
+import { metadataOf, readSettings } from "../../../targets/shared/kubernetes/settings.ts";
+import { knownText } from "../../../targets/shared/kubernetes/text.ts";
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
-import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
-import { valuesByKey } from "../../compiler/catalog/data-names.ts";
-import { bindings } from "../../compiler/emit/kubernetes/identity.ts";
-import { metadataOf, readSettings } from "../../compiler/emit/kubernetes/settings.ts";
-import { knownText } from "../../compiler/emit/kubernetes/text.ts";
-import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
-import { givenSettings, passwordsOf } from "../../compiler/model/own-values.ts";
-import { dependencyOf } from "../../compiler/model/queries.ts";
-import type { Component } from "../../compiler/model/schema.ts";
-import { keyText } from "../../compiler/model/value-keys.ts";
-import type { Setting, View } from "../../compiler/read/view.ts";
+import { normalizeKey, rootPasswordKey } from "../../catalog/configuration.ts";
+import { valuesByKey } from "../../catalog/data-names.ts";
+import { ownValueCodes } from "../../compiler/resolve/own-value-codes.ts";
+import { givenSettings, passwordsOf } from "../../ir/own-values.ts";
+import { dependencyOf } from "../../ir/queries.ts";
+import type { Component } from "../../ir/schema.ts";
+import { keyText } from "../../ir/value-keys.ts";
+import type { Setting, View } from "../../view/view.ts";
 import { clientRoleOf } from "./difference.ts";
 import { isGiven, type ReadBack } from "./read-back.ts";
 import { tlsKey, tlsState } from "./settings.ts";

@@ -1,8 +1,8 @@
 /** A statement that is not true of the merged values. */
 
 import type { Span } from "../../base/text/source.ts";
-import type { IrPath, Resolved } from "../../compiler/model/origins.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import type { IrPath, Resolved } from "../../ir/origins.ts";
+import type { View, Workload } from "../../view/view.ts";
 import type { ReadBack } from "./read-back.ts";
 
 export interface Difference {

@@ -1,10 +1,10 @@
 /** Who can reach Milvus: the type of its Service, and its Ingress. */
-import { readSettings } from "../../compiler/emit/kubernetes/settings.ts";
-import type { IrPath } from "../../compiler/model/origins.ts";
-import { clientPublications } from "../../compiler/model/queries.ts";
-import { flowText, type KeyPath } from "../../compiler/model/value-keys.ts";
-import { spanOfNode } from "../../compiler/read/node.ts";
-import type { View } from "../../compiler/read/view.ts";
+import { readSettings } from "../../../targets/shared/kubernetes/settings.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { clientPublications } from "../../ir/queries.ts";
+import { flowText, type KeyPath } from "../../ir/value-keys.ts";
+import { spanOfNode } from "../../view/node.ts";
+import type { View } from "../../view/view.ts";
 import { clientRoleOf, type Difference, type StatedAndMerged } from "./difference.ts";
 
 interface Field {

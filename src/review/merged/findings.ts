@@ -1,11 +1,11 @@
 /** Runs the rules for YAML files on the merged output of a program, and sets them against the rules for programs. */
 
+import { quoteHelp } from "../../advice/rules/view-queries.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
-import { givenSettings } from "../../compiler/model/own-values.ts";
-import type { View } from "../../compiler/read/view.ts";
-import type { Environment } from "../../compiler/rules/rule.ts";
-import type { MergedFindings } from "../../compiler/rules/run.ts";
-import { quoteHelp } from "../../compiler/rules/view-queries.ts";
+import type { Environment } from "../../compiler/passes/rule.ts";
+import type { MergedFindings } from "../../compiler/passes/run.ts";
+import { givenSettings } from "../../ir/own-values.ts";
+import type { View } from "../../view/view.ts";
 import { checkClusters, mergeRepeats } from "../lint/clusters.ts";
 import { isGiven, type ReadBack } from "./read-back.ts";
 

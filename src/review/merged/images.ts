@@ -1,9 +1,9 @@
 /** The images that own values bring, and those that they may bring without naming them. */
-import type { Target } from "../../compiler/emit/target.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { omissionsOf } from "../../compiler/model/own-values.ts";
-import { keyText, valueAt, valueEntries } from "../../compiler/model/value-keys.ts";
-import type { Reader } from "../../compiler/read/view.ts";
+import type { Target } from "../../compiler/target.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { omissionsOf } from "../../ir/own-values.ts";
+import { keyText, valueAt, valueEntries } from "../../ir/value-keys.ts";
+import type { Reader } from "../../view/view.ts";
 import { readBack } from "./read-back.ts";
 
 export interface OwnImages {

@@ -3,13 +3,13 @@
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
-import { settingId, statedSettings } from "../../compiler/catalog/charts/stated-settings.ts";
-import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
-import type { Target } from "../../compiler/emit/target.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { givenSettings, passwordsOf, placeOfKey } from "../../compiler/model/own-values.ts";
-import { isMilvus } from "../../compiler/model/queries.ts";
-import { keyText } from "../../compiler/model/value-keys.ts";
+import { settingId, statedSettings } from "../../catalog/charts/stated-settings.ts";
+import { ownValueCodes } from "../../compiler/resolve/own-value-codes.ts";
+import type { Target } from "../../compiler/target.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { givenSettings, passwordsOf, placeOfKey } from "../../ir/own-values.ts";
+import { isMilvus } from "../../ir/queries.ts";
+import { keyText } from "../../ir/value-keys.ts";
 
 const mostNames = 5;
 

@@ -2,9 +2,9 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { merged } from "../../compiler/read/node.ts";
-import { loadYaml } from "../../compiler/read/yaml.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { merged } from "../../view/node.ts";
+import { loadYaml } from "../../view/yaml.ts";
 import { filesFor } from "../changes/files/snapshot.ts";
 import { checkClusters } from "../lint/clusters.ts";
 import { canEmit, type Installer } from "./step.ts";

@@ -2,12 +2,12 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf } from "../../base/text/source.ts";
-import { normalizeKey } from "../../compiler/catalog/configuration.ts";
-import type { Target } from "../../compiler/emit/target.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { ownSettings, passwordsOf } from "../../compiler/model/own-values.ts";
-import type { TargetSetting } from "../../compiler/model/schema.ts";
-import { withValue } from "../../compiler/model/value-keys.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import type { Target } from "../../compiler/target.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { ownSettings, passwordsOf } from "../../ir/own-values.ts";
+import type { TargetSetting } from "../../ir/schema.ts";
+import { withValue } from "../../ir/value-keys.ts";
 import {
   listNode,
   mapNode,
@@ -15,9 +15,9 @@ import {
   nodeOf,
   type YamlFile,
   type YamlNode,
-} from "../../compiler/read/node.ts";
-import { known } from "../../compiler/read/value.ts";
-import type { Reader, View } from "../../compiler/read/view.ts";
+} from "../../view/node.ts";
+import { known } from "../../view/value.ts";
+import type { Reader, View } from "../../view/view.ts";
 import { filesFor } from "../changes/files/snapshot.ts";
 
 export interface ReadBack {

@@ -1,29 +1,25 @@
 /** Milvus' configuration: what the statements say about it, against what each role gets. */
 
+import { knownText, refersToComponents } from "../../../targets/shared/kubernetes/text.ts";
+import { withoutGivenLogins } from "../../../targets/shared/own-values/passwords.ts";
+import { mayOverridePassword } from "../../advice/rules/security/default-root-password.ts";
 import {
   isSameSetting,
   type StatedSetting,
   settingId,
   statedSettings,
-} from "../../compiler/catalog/charts/stated-settings.ts";
-import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
-import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
-import { isPublicSetting } from "../../compiler/catalog/public-values.ts";
-import {
-  firstManagementSwitch,
-  isAtLeast,
-  managementSwitchOf,
-} from "../../compiler/catalog/version.ts";
-import { knownText, refersToComponents } from "../../compiler/emit/kubernetes/text.ts";
-import { withoutGivenLogins } from "../../compiler/emit/own-values/passwords.ts";
-import type { IrPath } from "../../compiler/model/origins.ts";
-import { givenSettings } from "../../compiler/model/own-values.ts";
-import { dependencyOf } from "../../compiler/model/queries.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import type { KeyPath } from "../../compiler/model/value-keys.ts";
-import type { Value } from "../../compiler/read/value.ts";
-import { type Setting, settingOf, type View, type Workload } from "../../compiler/read/view.ts";
-import { mayOverridePassword } from "../../compiler/rules/security/default-root-password.ts";
+} from "../../catalog/charts/stated-settings.ts";
+import { normalizeKey, rootPasswordKey } from "../../catalog/configuration.ts";
+import { choosesDataPlace } from "../../catalog/data-names.ts";
+import { isPublicSetting } from "../../catalog/public-values.ts";
+import { firstManagementSwitch, isAtLeast, managementSwitchOf } from "../../catalog/version.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { givenSettings } from "../../ir/own-values.ts";
+import { dependencyOf } from "../../ir/queries.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import type { KeyPath } from "../../ir/value-keys.ts";
+import type { Value } from "../../view/value.ts";
+import { type Setting, settingOf, type View, type Workload } from "../../view/view.ts";
 import {
   clientRoleOf,
   type Difference,

@@ -6,11 +6,11 @@
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { createCache } from "../../base/text/once.ts";
 import type { CheckMerged } from "../../compiler/compile.ts";
-import type { Target } from "../../compiler/emit/target.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import { hasOwnSettings } from "../../compiler/model/own-values.ts";
-import type { Reader } from "../../compiler/read/view.ts";
-import type { MergedFindings } from "../../compiler/rules/run.ts";
+import type { MergedFindings } from "../../compiler/passes/run.ts";
+import type { Target } from "../../compiler/target.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import { hasOwnSettings } from "../../ir/own-values.ts";
+import type { Reader } from "../../view/view.ts";
 import { checkBackup } from "./backup.ts";
 import { lintOwnValues, type OwnLintPlan } from "./findings.ts";
 import { checkOtherTarget } from "./other-targets.ts";

@@ -1,9 +1,9 @@
 /** The place of the data: which stores Milvus uses, and under which names. */
-import type { IrPath } from "../../compiler/model/origins.ts";
-import { dependencyOf } from "../../compiler/model/queries.ts";
-import type { Deployment } from "../../compiler/model/schema.ts";
-import { compareStores } from "../../compiler/read/compare-stores.ts";
-import { type Store, storeOf } from "../../compiler/read/view.ts";
+import type { IrPath } from "../../ir/origins.ts";
+import { dependencyOf } from "../../ir/queries.ts";
+import type { Deployment } from "../../ir/schema.ts";
+import { compareStores } from "../../view/compare-stores.ts";
+import { type Store, storeOf } from "../../view/view.ts";
 import { type Difference, quoted, type StatedAndMerged } from "./difference.ts";
 import { isGiven } from "./read-back.ts";
 

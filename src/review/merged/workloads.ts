@@ -1,9 +1,9 @@
 /** The version of Milvus, and the counts, sizes and images that statements give to components. */
-import { formatBytes, formatCpu, parseBytes } from "../../compiler/model/quantity.ts";
-import { withRegistry } from "../../compiler/model/registry.ts";
-import type { Stated } from "../../compiler/model/schema.ts";
-import type { Value } from "../../compiler/read/value.ts";
-import type { Workload } from "../../compiler/read/view.ts";
+import { formatBytes, formatCpu, parseBytes } from "../../ir/quantity.ts";
+import { withRegistry } from "../../ir/registry.ts";
+import type { Stated } from "../../ir/schema.ts";
+import type { Value } from "../../view/value.ts";
+import type { Workload } from "../../view/view.ts";
 import { type Difference, quoted, type StatedAndMerged } from "./difference.ts";
 
 export function workloadDifferences(comparison: StatedAndMerged): readonly Difference[] {

@@ -4,8 +4,8 @@
  */
 
 import type { Commit, Files } from "../../base/host/host.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
-import type { Given } from "../../compiler/read/view.ts";
+import type { Resolved } from "../../ir/origins.ts";
+import type { Given } from "../../view/view.ts";
 import type { Difference } from "../changes/difference.ts";
 import type { YamlFolder } from "../changes/files/snapshot.ts";
 import type { DiffSide, OutputPlacement } from "../changes/files/versions.ts";

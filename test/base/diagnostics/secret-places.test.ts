@@ -8,8 +8,8 @@ import { isScalar, parseAllDocuments, Scalar, visit } from "yaml";
 import { roleStatement, statements } from "../../../grammar/vocabulary.ts";
 import { kindOfName } from "../../../src/base/diagnostics/secrets/names.ts";
 import { commands } from "../../../src/cli/commands/index.ts";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { render } from "../../../src/index.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 import { program, World } from "../../operate/apply/world.ts";
 import { docker, observeWith } from "../../operate/doctor/support.ts";
 import { milvusc, milvuscOn } from "../../support/command-line.ts";
@@ -54,7 +54,7 @@ function logins(path, text) {
   };
 }
 
-const { keys } = JSON.parse(readFileSync("src/compiler/catalog/configuration-keys.json", "utf8"));
+const { keys } = JSON.parse(readFileSync("scripts/data/configuration-keys.json", "utf8"));
 const secretKeys = Object.keys(keys).filter(
   (key) =>
     // A message may name a user.

@@ -5,9 +5,9 @@ import { expect, test } from "vitest";
 import { holdsSecret } from "../../../src/base/diagnostics/secrets/find.ts";
 import { hideSecrets, masked } from "../../../src/base/diagnostics/secrets/hide.ts";
 import { run } from "../../../src/cli/run.ts";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { render } from "../../../src/index.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 
@@ -98,7 +98,7 @@ function expectStars(example, read) {
 }
 
 test("the secrets among the keys of Milvus, in each spelling that Milvus reads", () => {
-  const { keys } = JSON.parse(readFileSync("src/compiler/catalog/configuration-keys.json", "utf8"));
+  const { keys } = JSON.parse(readFileSync("scripts/data/configuration-keys.json", "utf8"));
   const texts = Object.keys(keys).filter((key) =>
     Object.values(keys[key]).some((series) => series?.type === "string"),
   );

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { podSettings } from "../../../grammar/pod-fields.ts";
+import { terms } from "../../../src/advice/dictionary/index.ts";
+import { chartKeys, operatorKeys } from "../../../src/advice/dictionary/unmodelled.ts";
+import { chartNamed } from "../../../src/catalog/charts/index.ts";
 import { searchText } from "../../../src/cli/explain/search.ts";
 import { bind } from "../../../src/compiler/bind/bind.ts";
-import { terms } from "../../../src/compiler/bind/dictionary/index.ts";
-import { chartKeys, operatorKeys } from "../../../src/compiler/bind/dictionary/unmodelled.ts";
-import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileProgram } from "../../generator/compiled.ts";
@@ -19,7 +19,7 @@ function errorsIn(body, mode = "distributed") {
 const answerTo = (body, mode = undefined) =>
   errorsIn(body, mode).find(({ code }) => code === "unknown-statement");
 const tableOf = (name) =>
-  JSON.parse(readFileSync(`src/compiler/catalog/generated/${name}-fields.json`, "utf8"));
+  JSON.parse(readFileSync(`src/catalog/generated/${name}-fields.json`, "utf8"));
 const [kubernetes, operator] = ["kubernetes", "operator"].map(tableOf);
 const chart = chartNamed("5.0.19");
 // `global` is a key of the subcharts.

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { topics } from "../../../src/advice/dictionary/topics/index.ts";
+import { partialAnswerNote } from "../../../src/advice/guesses/answers.ts";
 import { isError } from "../../../src/base/diagnostics/diagnostic.ts";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
-import { topics } from "../../../src/compiler/bind/dictionary/topics/index.ts";
-import { partialAnswerNote } from "../../../src/compiler/bind/guesses/answers.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { compileSources } from "../../support/compile.ts";

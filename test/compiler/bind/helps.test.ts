@@ -1,6 +1,6 @@
 /** Helps that must not lead to a smaller cluster, or to a promise that the target does not keep. */
 import { expect, test } from "vitest";
-import { describeOmitted } from "../../../src/compiler/bind/dictionary/advice.ts";
+import { describeOmitted } from "../../../src/advice/dictionary/advice.ts";
 import { compileText } from "../../support/compile.ts";
 
 function reportOf(statement) {

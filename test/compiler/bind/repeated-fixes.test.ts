@@ -1,7 +1,7 @@
 /** A fix edits each of repeated statements. */
 import { expect, test } from "vitest";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
 import { documentOf } from "../../../src/compiler/syntax/parse.ts";
 import { compileText } from "../../support/compile.ts";
 import { casesOf } from "../rules/cases.ts";

@@ -1,10 +1,10 @@
 /** A guessed value gets a statement that compiles in its place. values.txt has model-labelled pairs. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { featureTerms } from "../../../src/advice/dictionary/features.ts";
+import { valueRows } from "../../../src/advice/dictionary/values/index.ts";
 import { isError } from "../../../src/base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { featureTerms } from "../../../src/compiler/bind/dictionary/features.ts";
-import { valueRows } from "../../../src/compiler/bind/dictionary/values/index.ts";
 import { locate } from "../../../src/compiler/syntax/find.ts";
 import { check } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { facts } from "../../../scripts/generate/facts.ts";
-import { advisories } from "../../../src/compiler/catalog/lines.ts";
-import tools from "../../../src/compiler/catalog/tools.json" with { type: "json" };
-import { lines } from "../../../src/compiler/catalog/version.ts";
+import { advisories } from "../../../src/catalog/lines.ts";
+import tools from "../../../src/catalog/tools.json" with { type: "json" };
+import { lines } from "../../../src/catalog/version.ts";
 
 test.each(facts)("$kind of $name has a source and a day", ({ source, checked }) => {
   expect(source).toMatch(/\w{4}/);

@@ -1,6 +1,6 @@
 /** What follows from the addresses, logins and certificates of stores and tools. */
 import { describe, expect, test } from "vitest";
-import { findKey } from "../../../src/compiler/catalog/configuration.ts";
+import { findKey } from "../../../src/catalog/configuration.ts";
 import { backupTo, distributed, standalone } from "./clusters.ts";
 
 const s3 = (host, more = "") =>

@@ -15,8 +15,8 @@ import {
   normalizeKey,
   variableFor,
   variableName,
-} from "../../../src/compiler/catalog/configuration.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
+} from "../../../src/catalog/configuration.ts";
+import { lines } from "../../../src/catalog/version.ts";
 import { readScalar } from "../../../src/compiler/resolve/config/config-values.ts";
 import { settingOf } from "../../support/setting.ts";
 

@@ -1,7 +1,7 @@
 /** The disks that `workload` derives pass `check`, and keep their size when anything but the workload changes. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { totalBytes } from "../../../src/compiler/model/queries.ts";
+import { totalBytes } from "../../../src/ir/queries.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText } from "../../support/compile.ts";
 

@@ -5,13 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
+import { kafkaWithDisk, values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { oncePerText } from "../../../src/base/text/once.ts";
-import { products } from "../../../src/compiler/catalog/products.ts";
-import {
-  durabilities,
-  listSyncedFolders,
-} from "../../../src/compiler/catalog/stores/durability.ts";
-import { kafkaWithDisk, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { products } from "../../../src/catalog/products.ts";
+import { durabilities, listSyncedFolders } from "../../../src/catalog/stores/durability.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const program = (target, stores, { block = "", version = "2.5.27" } = {}) => `cluster a standalone <

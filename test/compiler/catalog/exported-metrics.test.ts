@@ -1,12 +1,9 @@
 /** Holds the table of Milvus' metrics against all that reads them. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import {
-  exportedMetrics,
-  hasMetric,
-} from "../../../src/compiler/catalog/milvus/exported-metrics.ts";
-import { replicationAlerts } from "../../../src/compiler/catalog/milvus/replication.ts";
-import { isAtLeast, lines } from "../../../src/compiler/catalog/version.ts";
+import { exportedMetrics, hasMetric } from "../../../src/catalog/milvus/exported-metrics.ts";
+import { replicationAlerts } from "../../../src/catalog/milvus/replication.ts";
+import { isAtLeast, lines } from "../../../src/catalog/version.ts";
 import { lastOf } from "./clusters.ts";
 
 const metricsIn = (text: string): string[] => [
@@ -32,8 +29,7 @@ const metricsOfDoctor = metricsIn(
 );
 
 const metricsOfStandby = metricsIn(
-  JSON.stringify(replicationAlerts) +
-    readFileSync("src/compiler/emit/standby/standby.py.ejs", "utf8"),
+  JSON.stringify(replicationAlerts) + readFileSync("targets/shared/standby/standby.py.ejs", "utf8"),
 );
 
 /** The ends of each series, and each release in which a metric changes. */

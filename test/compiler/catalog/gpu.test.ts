@@ -1,7 +1,7 @@
 /** The GPU image: which roles get it, what comes with it, and how the commands treat older and foreign files. */
 import { describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { line25 } from "../../../src/compiler/catalog/versions/2.5.ts";
+import { line25 } from "../../../src/catalog/versions/2.5.ts";
 import { adopted, imported, installed } from "../../review/import/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText } from "../../support/compile.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { holdsSecret } from "../../../src/base/diagnostics/secrets/find.ts";
 
-const script = readFileSync("src/compiler/catalog/stores/heal.sh", "utf8");
+const script = readFileSync("src/catalog/stores/heal.sh", "utf8");
 
 const store = String.raw`
 folder=$PWD/heal end=200

@@ -1,7 +1,7 @@
 /** What `config` keys need and demand. */
 import { describe, expect, test } from "vitest";
-import { findKey } from "../../../src/compiler/catalog/configuration.ts";
-import { choices, fileKeys, ranges, relations } from "../../../src/compiler/catalog/keys/checks.ts";
+import { findKey } from "../../../src/catalog/configuration.ts";
+import { choices, fileKeys, ranges, relations } from "../../../src/catalog/keys/checks.ts";
 import { distributed, gib, standalone } from "./clusters.ts";
 
 test.each([

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { keyTableFile, readKeyTable } from "../../../scripts/key-table.mjs";
-import type { Product } from "../../../src/compiler/catalog/catalog.ts";
-import table from "../../../src/compiler/catalog/images.json" with { type: "json" };
-import type { RoleName } from "../../../src/compiler/catalog/lines.ts";
+import type { Product } from "../../../src/catalog/catalog.ts";
+import table from "../../../src/catalog/images.json" with { type: "json" };
+import type { RoleName } from "../../../src/catalog/lines.ts";
 import {
   commandOf,
   endpointsOf,
   internalEndpoint,
   isIdle,
   roles,
-} from "../../../src/compiler/catalog/milvus/roles.ts";
-import { products, queuesOf } from "../../../src/compiler/catalog/products.ts";
-import { sizeWorkloads } from "../../../src/compiler/catalog/sizing/roles.ts";
+} from "../../../src/catalog/milvus/roles.ts";
+import { products, queuesOf } from "../../../src/catalog/products.ts";
+import { sizeWorkloads } from "../../../src/catalog/sizing/roles.ts";
 import {
   compareVersions,
   isAtLeast,
@@ -19,7 +19,7 @@ import {
   lineOf,
   lines,
   stableVersion,
-} from "../../../src/compiler/catalog/version.ts";
+} from "../../../src/catalog/version.ts";
 
 const images: Readonly<Record<string, object>> = table.images;
 
@@ -72,7 +72,7 @@ const expected: readonly Expected[] = [
 
 describe.each(lines.map((line) => [line.name, line] as const))("line %s", (name, line) => {
   const wanted = expected.findLast(({ from }) => isAtLeast(`${name}.0`, `${from}.0`)) as Expected;
-  const file = `src/compiler/catalog/versions/${name}.ts`;
+  const file = `src/catalog/versions/${name}.ts`;
 
   it("is complete: it has its own values and an entry in each table", () => {
     const before = lines[lines.indexOf(line) - 1];
@@ -90,7 +90,7 @@ describe.each(lines.map((line) => [line.name, line] as const))("line %s", (name,
       ...(before && line.upgrade === before.upgrade ? [`${file}: upgrade`] : []),
       ...products
         .filter((product) => !hasImage(product))
-        .map((product) => `src/compiler/catalog/images.json: "${name}" of ${product.name}`),
+        .map((product) => `src/catalog/images.json: "${name}" of ${product.name}`),
     ];
     expect(missing).toEqual([]);
     for (const patch of [line.oldest, line.newest, line.keysKnownUpTo])

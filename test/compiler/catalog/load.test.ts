@@ -1,10 +1,10 @@
 /** What workloads need, and how programs describe them. */
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { deploymentLoadOf } from "../../../src/compiler/catalog/sizing/copies.ts";
-import { rowSizeOf } from "../../../src/compiler/catalog/sizing/indexes.ts";
-import { workloadsOf } from "../../../src/compiler/model/queries.ts";
-import { unsupportedWorkload } from "../../../src/compiler/rules/resources/index.ts";
+import { unsupportedWorkload } from "../../../src/advice/rules/resources/index.ts";
+import { deploymentLoadOf } from "../../../src/catalog/sizing/copies.ts";
+import { rowSizeOf } from "../../../src/catalog/sizing/indexes.ts";
+import { workloadsOf } from "../../../src/ir/queries.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
 import { sizesOf } from "../../support/sizes.ts";

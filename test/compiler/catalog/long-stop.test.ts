@@ -8,7 +8,7 @@ import {
   chartKafkaScript,
   printStandalonePulsarExtension,
   pulsarBrokerExtension,
-} from "../../../src/compiler/catalog/stores/long-stop.ts";
+} from "../../../src/catalog/stores/long-stop.ts";
 
 const now = 1_800_000_000;
 const day = 86_400;

@@ -1,8 +1,8 @@
 /** What single statements change in the components of Milvus. */
 import { describe, expect, it } from "vitest";
-import type { ClusterContext } from "../../../src/compiler/catalog/catalog.ts";
-import { managedKeysOf, normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import { defaultRoleSizes } from "../../../src/compiler/catalog/milvus/milvus.ts";
+import type { ClusterContext } from "../../../src/catalog/catalog.ts";
+import { managedKeysOf, normalizeKey } from "../../../src/catalog/configuration.ts";
+import { defaultRoleSizes } from "../../../src/catalog/milvus/milvus.ts";
 import {
   gib,
   noSizes,

@@ -1,11 +1,11 @@
 /** The planned Milvus components, for each minor version, mode and queue. */
 import { describe, expect, it } from "vitest";
-import type { Plan } from "../../../src/compiler/catalog/catalog.ts";
-import { normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import type { RoleName } from "../../../src/compiler/catalog/lines.ts";
-import { productOf, queuesOf } from "../../../src/compiler/catalog/products.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
-import { Component, Connection, StartDependency } from "../../../src/compiler/model/schema.ts";
+import type { Plan } from "../../../src/catalog/catalog.ts";
+import { normalizeKey } from "../../../src/catalog/configuration.ts";
+import type { RoleName } from "../../../src/catalog/lines.ts";
+import { productOf, queuesOf } from "../../../src/catalog/products.ts";
+import { lines } from "../../../src/catalog/version.ts";
+import { Component, Connection, StartDependency } from "../../../src/ir/schema.ts";
 import {
   gib,
   insideQueues,

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { objectCopy } from "../../../src/compiler/catalog/stores/object-copy.ts";
+import { objectCopy } from "../../../src/catalog/stores/object-copy.ts";
 
 const whole = "4 drives online, 0 drives offline, EC:2";
 const lacking = "1 node offline, 3 drives online, 1 drive offline, EC:2";

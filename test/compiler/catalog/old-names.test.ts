@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { keysOf, normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import { newNameOf, oldNamesOf } from "../../../src/compiler/catalog/keys/renamed.ts";
-import { keyValues } from "../../../src/compiler/catalog/keys/values.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
+import { keysOf, normalizeKey } from "../../../src/catalog/configuration.ts";
+import { newNameOf, oldNamesOf } from "../../../src/catalog/keys/renamed.ts";
+import { keyValues } from "../../../src/catalog/keys/values.ts";
+import { lines } from "../../../src/catalog/version.ts";
 
 const releases = lines.flatMap(({ name, newest }) => [
   [`${name}.0`, name],

@@ -1,8 +1,8 @@
 /** Commands, variables and checks that depend on the release or the number of members. */
 import { describe, expect, it } from "vitest";
-import { clusterId } from "../../../src/compiler/catalog/components/kafka.ts";
-import { checkByRelease } from "../../../src/compiler/catalog/components/minio.ts";
-import { imageOf, isReleaseAtLeast, releaseOf } from "../../../src/compiler/catalog/images.ts";
+import { clusterId } from "../../../src/catalog/components/kafka.ts";
+import { checkByRelease } from "../../../src/catalog/components/minio.ts";
+import { imageOf, isReleaseAtLeast, releaseOf } from "../../../src/catalog/images.ts";
 import {
   componentOf,
   planned,

@@ -1,10 +1,10 @@
 /** The plans of each product are complete, refer only to what exists, and keep Java's memory below the limit. */
 import { describe, expect, it } from "vitest";
-import { findKey } from "../../../src/compiler/catalog/configuration.ts";
-import { products } from "../../../src/compiler/catalog/products.ts";
-import { parityOf } from "../../../src/compiler/catalog/stores/object-stores.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
-import { Component, Connection, Job, StartDependency } from "../../../src/compiler/model/schema.ts";
+import { findKey } from "../../../src/catalog/configuration.ts";
+import { products } from "../../../src/catalog/products.ts";
+import { parityOf } from "../../../src/catalog/stores/object-stores.ts";
+import { lines } from "../../../src/catalog/version.ts";
+import { Component, Connection, Job, StartDependency } from "../../../src/ir/schema.ts";
 import {
   type Case,
   cases,

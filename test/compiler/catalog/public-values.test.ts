@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { products } from "../../../src/compiler/catalog/products.ts";
-import { isKnownSetting } from "../../../src/compiler/catalog/public-values.ts";
+import { products } from "../../../src/catalog/products.ts";
+import { isKnownSetting } from "../../../src/catalog/public-values.ts";
 
 // `import` keeps an unknown value out of the cluster file, where `diff` could then no longer see the data move.
 test("milvusc knows each variable that says where a store keeps its data", () => {

@@ -1,9 +1,9 @@
 /** Keys with an old and a new name: which value Milvus uses, and what a running cluster has recorded. */
 import { expect, test } from "vitest";
-import { keysOf, normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import { keyValues } from "../../../src/compiler/catalog/keys/values.ts";
-import { storedData, storedValues } from "../../../src/compiler/model/data-line.ts";
+import { keysOf, normalizeKey } from "../../../src/catalog/configuration.ts";
+import { keyValues } from "../../../src/catalog/keys/values.ts";
 import { build, check, diff } from "../../../src/index.ts";
+import { storedData, storedValues } from "../../../src/ir/data-line.ts";
 import { compileProgram } from "../../generator/compiled.ts";
 
 const renamed = [...keysOf("2.6").values()].filter(({ replacedBy }) => replacedBy !== undefined);

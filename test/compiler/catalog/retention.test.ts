@@ -1,9 +1,9 @@
 /** How long the queues keep messages, and whether the disks of the stores hold a workload. */
 import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
+import { kafkaWithDisk, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { printReserve } from "../../../src/compiler/catalog/stores/reserve.ts";
-import { kafkaWithDisk, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { printReserve } from "../../../src/catalog/stores/reserve.ts";
 import { check } from "../../../src/index.ts";
 import { program, targets, World } from "../../operate/apply/world.ts";
 import { milvusc } from "../../support/command-line.ts";

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { printFolderPreparation } from "../../../src/compiler/catalog/stores/seaweed-folder.ts";
+import { printFolderPreparation } from "../../../src/catalog/stores/seaweed-folder.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { listFiles } from "../../support/fixture.ts";
 

@@ -1,21 +1,17 @@
 /** The rules of Milvus' sizing tool, compared with calculations by hand for each index type and threshold. */
 import { describe, expect, it } from "vitest";
-import { products } from "../../../src/compiler/catalog/products.ts";
-import { estimateOf } from "../../../src/compiler/catalog/sizing/estimate.ts";
-import {
-  footprintOf,
-  millionsOf768,
-  rawBytes,
-} from "../../../src/compiler/catalog/sizing/footprint.ts";
-import { indexKindOf } from "../../../src/compiler/catalog/sizing/indexes.ts";
+import { products } from "../../../src/catalog/products.ts";
+import { estimateOf } from "../../../src/catalog/sizing/estimate.ts";
+import { footprintOf, millionsOf768, rawBytes } from "../../../src/catalog/sizing/footprint.ts";
+import { indexKindOf } from "../../../src/catalog/sizing/indexes.ts";
 import {
   rowFor,
   scaleOf,
   sizeWorkloads,
   standaloneMemoryGib,
   streamingnodeSize,
-} from "../../../src/compiler/catalog/sizing/roles.ts";
-import type { Workload } from "../../../src/compiler/model/schema.ts";
+} from "../../../src/catalog/sizing/roles.ts";
+import type { Workload } from "../../../src/ir/schema.ts";
 
 const gib = 2 ** 30;
 

@@ -1,11 +1,8 @@
 /** Which release of a store can follow another on the same disks. */
 import { expect, test } from "vitest";
-import { imageOf } from "../../../src/compiler/catalog/images.ts";
-import {
-  canFollow,
-  riskOfImageChange,
-} from "../../../src/compiler/catalog/stores/store-releases.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
+import { imageOf } from "../../../src/catalog/images.ts";
+import { canFollow, riskOfImageChange } from "../../../src/catalog/stores/store-releases.ts";
+import { lines } from "../../../src/catalog/version.ts";
 
 const change = (product, from, to, members = 1) => ({
   product,

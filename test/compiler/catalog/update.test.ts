@@ -7,8 +7,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { reviewCharts } from "../../../scripts/generate/upstream/chart.ts";
 import { findUpdater } from "../../../scripts/generate/upstream/update.ts";
 import { keyTableFile, readKeyTable } from "../../../scripts/key-table.mjs";
-import { imageOf, releaseOf } from "../../../src/compiler/catalog/images.ts";
-import { lineNamed } from "../../../src/compiler/catalog/version.ts";
+import { imageOf, releaseOf } from "../../../src/catalog/images.ts";
+import { lineNamed } from "../../../src/catalog/version.ts";
 
 /** Returns a repository with a commit for each tag. */
 function repository(releases) {

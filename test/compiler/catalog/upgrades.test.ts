@@ -6,7 +6,7 @@ import {
   lineNamed,
   lineOf,
   lines,
-} from "../../../src/compiler/catalog/version.ts";
+} from "../../../src/catalog/version.ts";
 import { upgradePath } from "../../../src/operate/scripts/upgrade/plan.ts";
 
 const [oldest] = lines;

@@ -1,7 +1,7 @@
 /** Where Milvus and its neighbours behave otherwise than their settings suggest. The catalog names the sources. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { plainPassword } from "../../../src/compiler/catalog/components/woodpecker.ts";
+import { plainPassword } from "../../../src/catalog/components/woodpecker.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { distributed, standalone } from "./clusters.ts";
 

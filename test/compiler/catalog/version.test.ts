@@ -1,6 +1,6 @@
 /** Parsing and comparing versions, and features that depend on the patch. */
 import { expect, it } from "vitest";
-import type { Feature } from "../../../src/compiler/catalog/lines.ts";
+import type { Feature } from "../../../src/catalog/lines.ts";
 import {
   compareVersions,
   hasFeature,
@@ -8,7 +8,7 @@ import {
   lineOf,
   readVersion,
   vulnerabilitiesOf,
-} from "../../../src/compiler/catalog/version.ts";
+} from "../../../src/catalog/version.ts";
 
 it.each([
   ["2.4.24", { kind: "version", releases: ["2.4.24"] }],

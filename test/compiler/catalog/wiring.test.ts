@@ -1,15 +1,11 @@
 /** The variables that connect Milvus to its dependencies: only those that its version reads. */
 import { describe, expect, it } from "vitest";
-import type {
-  ExternalChoice,
-  Product,
-  SelectedDependency,
-} from "../../../src/compiler/catalog/catalog.ts";
-import { keysOf, normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import type { MilvusLine, Mode } from "../../../src/compiler/catalog/lines.ts";
-import { products } from "../../../src/compiler/catalog/products.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
-import type { Variable } from "../../../src/compiler/model/schema.ts";
+import type { ExternalChoice, Product, SelectedDependency } from "../../../src/catalog/catalog.ts";
+import { keysOf, normalizeKey } from "../../../src/catalog/configuration.ts";
+import type { MilvusLine, Mode } from "../../../src/catalog/lines.ts";
+import { products } from "../../../src/catalog/products.ts";
+import { lines } from "../../../src/catalog/version.ts";
+import type { Variable } from "../../../src/ir/schema.ts";
 import { modes, productNamed, settingWith, shownVariables } from "../../support/planned.ts";
 
 const outside = (kind: string, more: Partial<ExternalChoice> = {}): ExternalChoice => ({

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { helm } from "../../../targets/helm/target.ts";
 import { operator } from "../../../targets/operator/target.ts";
 import { compileProgram, emitted, errorsOf } from "../../generator/compiled.ts";

@@ -1,13 +1,9 @@
 /** The restore drill in the headers, followed as it is printed. */
 
 import { describe, expect, test } from "vitest";
-import type { Target } from "../../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
-import {
-  dataPlacesOf,
-  dockerNetworksOf,
-  projectOf,
-} from "../../../src/compiler/model/target-settings.ts";
+import type { Target } from "../../../src/compiler/target.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
+import { dataPlacesOf, dockerNetworksOf, projectOf } from "../../../src/ir/target-settings.ts";
 import { targets } from "../../../targets/all.ts";
 import { emitted, errorsOf, isSupported } from "../../generator/compiled.ts";
 import { compileSources, compileText } from "../../support/compile.ts";

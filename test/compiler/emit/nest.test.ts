@@ -1,6 +1,6 @@
 /** Dotted keys as nested maps. */
 import { expect, it } from "vitest";
-import { nestSettings } from "../../../src/compiler/emit/settings-file.ts";
+import { nestSettings } from "../../../targets/shared/settings-file.ts";
 
 it("uses one spelling for each section", () => {
   const nested = nestSettings([

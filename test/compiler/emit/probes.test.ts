@@ -1,7 +1,7 @@
 /** Kubernetes probes from the timing in the IR. */
 import { expect, test } from "vitest";
-import { probes } from "../../../src/compiler/emit/kubernetes/pod.ts";
-import type { Health } from "../../../src/compiler/model/schema.ts";
+import type { Health } from "../../../src/ir/schema.ts";
+import { probes } from "../../../targets/shared/kubernetes/pod.ts";
 
 const milvus: Health = {
   ready: { kind: "http", path: "/healthz", port: 9091 },

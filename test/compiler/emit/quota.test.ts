@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
 import { k8s } from "../../../targets/k8s/target.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
 import { withSteps } from "../../support/printed.ts";

@@ -1,5 +1,5 @@
 /** Sums up pods as a ResourceQuota does, to judge the header's line `Quota:`. */
-import { parseBytes, parseCpu } from "../../../src/compiler/model/quantity.ts";
+import { parseBytes, parseCpu } from "../../../src/ir/quantity.ts";
 
 export const quotaPrograms = ["pulsar(3)", "pulsar", "kafka(3)"].map(
   (

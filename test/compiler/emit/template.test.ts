@@ -1,6 +1,6 @@
 /** Templates escape all values and reject missing ones. */
 import { expect, test } from "vitest";
-import { renderTemplate } from "../../../src/compiler/emit/template.ts";
+import { renderTemplate } from "../../../targets/shared/template.ts";
 
 const shout = (text: string) => text.toUpperCase();
 

@@ -2,8 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { noted, plain, type Yaml } from "../../../src/compiler/emit/artifact.ts";
-import { printYaml } from "../../../src/compiler/emit/yaml.ts";
+import { noted, plain, type Yaml } from "../../../src/compiler/artifact.ts";
+import { printYaml } from "../../../targets/shared/yaml.ts";
 import { runs } from "../../generator/runs.ts";
 
 function readBack(text: string): unknown[] {

@@ -1,5 +1,5 @@
 /** Faults in published ports. */
-import type { Publication } from "../../../src/compiler/model/schema.ts";
+import type { Publication } from "../../../src/ir/schema.ts";
 import type { Fault } from "./fault.ts";
 import {
   added,

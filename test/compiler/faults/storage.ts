@@ -1,5 +1,5 @@
 /** Faults in stores. */
-import type { Dependency } from "../../../src/compiler/model/schema.ts";
+import type { Dependency } from "../../../src/ir/schema.ts";
 import type { Fault } from "./fault.ts";
 import {
   added,

@@ -1,9 +1,9 @@
 /** A cluster of a program for tests that change it: its text, its deployment, and functions for edits. */
 import type { Edit } from "../../../src/base/diagnostics/diagnostic.ts";
 import { type SourceFile, spanOf, textOfSpan } from "../../../src/base/text/source.ts";
-import type { IrPath, Origins } from "../../../src/compiler/model/origins.ts";
-import type { Component, Dependency, Deployment } from "../../../src/compiler/model/schema.ts";
 import type { Cluster, Entry, Item } from "../../../src/compiler/syntax/ast.ts";
+import type { IrPath, Origins } from "../../../src/ir/origins.ts";
+import type { Component, Dependency, Deployment } from "../../../src/ir/schema.ts";
 
 export interface Subject {
   readonly source: SourceFile;

@@ -5,10 +5,10 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { pictureOf } from "../../../src/compiler/graph/picture/picture.ts";
-import { textWidth } from "../../../src/compiler/graph/picture/shapes.ts";
-import { pictureSvg } from "../../../src/compiler/graph/picture/svg.ts";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import { pictureOf } from "../../../src/advice/diagram/picture/picture.ts";
+import { textWidth } from "../../../src/advice/diagram/picture/shapes.ts";
+import { pictureSvg } from "../../../src/advice/diagram/picture/svg.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { compileText } from "../../support/compile.ts";
 import { listFiles, resolveFixture, writeFiles } from "../../support/fixture.ts";
 

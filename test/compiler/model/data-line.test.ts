@@ -1,8 +1,8 @@
 /** The `Data:` line: what changes it, and what does not. */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { commentLine } from "../../../src/compiler/emit/yaml.ts";
-import { dataLine, dataSentence } from "../../../src/compiler/model/data-line.ts";
+import { dataLine, dataSentence } from "../../../src/ir/data-line.ts";
+import { commentLine } from "../../../targets/shared/yaml.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { compileText } from "../../support/compile.ts";
 

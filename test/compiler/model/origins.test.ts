@@ -1,7 +1,7 @@
 /** Origins by path. */
 import { expect, test } from "vitest";
 import { spanOf } from "../../../src/base/text/source.ts";
-import { Origins } from "../../../src/compiler/model/origins.ts";
+import { Origins } from "../../../src/ir/origins.ts";
 
 const source = { name: "a.mvs", text: "cluster a standalone < querynode { memory 1Gi } >" };
 const [cluster, role, memory] = [

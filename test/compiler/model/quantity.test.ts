@@ -1,6 +1,6 @@
 /** Counts with a unit. */
 import { expect, test } from "vitest";
-import { parseAmount, parseQuantity } from "../../../src/compiler/model/quantity.ts";
+import { parseAmount, parseQuantity } from "../../../src/ir/quantity.ts";
 
 test("decimal counts are exact, and must be whole", () => {
   for (let tenths = 1; tenths < 1000; tenths += 1)

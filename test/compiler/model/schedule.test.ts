@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { longestPause } from "../../../src/compiler/model/schedule.ts";
+import { longestPause } from "../../../src/ir/schedule.ts";
 
 const day = 86_400;
 

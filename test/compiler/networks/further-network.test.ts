@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { k8s } from "../../../targets/k8s/target.ts";
 import { deployedFrom, emitted, isSupported, resolvedFrom } from "../../generator/compiled.ts";

@@ -1,13 +1,13 @@
 /** `after`: the pass accepts exactly the orders that start, and the targets enforce them. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { graphOf } from "../../../src/advice/diagram/graph.ts";
+import { graphMermaid } from "../../../src/advice/diagram/mermaid.ts";
+import { graphText } from "../../../src/advice/diagram/text.ts";
 import { applyFixes, changeSources } from "../../../src/base/diagnostics/fix.ts";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
-import { graphOf } from "../../../src/compiler/graph/graph.ts";
-import { graphMermaid } from "../../../src/compiler/graph/mermaid.ts";
-import { graphText } from "../../../src/compiler/graph/text.ts";
-import { listAfter } from "../../../src/compiler/model/queries.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
 import { documentOf } from "../../../src/compiler/syntax/parse.ts";
+import { listAfter } from "../../../src/ir/queries.ts";
 import { followSuccessors } from "../../../src/operate/scripts/upgrade/after.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileAnew, errorsOf, isAccepted } from "../../generator/compiled.ts";

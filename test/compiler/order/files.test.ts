@@ -1,6 +1,6 @@
 /** The order pass on hand-written Compose files. */
 import { expect, test } from "vitest";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const healthy = (name: string, more = "") =>

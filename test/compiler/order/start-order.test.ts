@@ -1,8 +1,8 @@
 /** Start order: dependencies start first, everything starts once, and all connections lead to something that exists. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { portsOf, shareNetwork } from "../../../src/compiler/model/queries.ts";
-import { startOrder } from "../../../src/compiler/rules/order/stages.ts";
+import { startOrder } from "../../../src/compiler/passes/order/stages.ts";
+import { portsOf, shareNetwork } from "../../../src/ir/queries.ts";
 import { deployment } from "../../generator/deployment.ts";
 import { patience, runs } from "../../generator/runs.ts";
 

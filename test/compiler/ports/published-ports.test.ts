@@ -1,7 +1,7 @@
 /** Each published port is in the output once, without conflicts. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Publication } from "../../../src/compiler/model/schema.ts";
+import type { Publication } from "../../../src/ir/schema.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { compileProgram, isAccepted, isSupported } from "../../generator/compiled.ts";
 import { composeText, readCompose } from "../../generator/compose-file.ts";

@@ -14,9 +14,9 @@ import { basename, join } from "node:path";
 import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
-import { valueIn, withValue } from "../../../src/compiler/project/env-files.ts";
-import { withPatterns } from "../../../src/compiler/project/gitignore.ts";
+import { withPatterns } from "../../../src/base/text/gitignore.ts";
 import { findIncluder } from "../../../src/review/repository/files/folders.ts";
+import { valueIn, withValue } from "../../../src/view/project/env-files.ts";
 
 function createFolder(files) {
   const top = mkdtempSync(join(tmpdir(), "milvusc-project-"));
@@ -43,7 +43,7 @@ test.each([
 ])("with %j, both searches find %s", async (files, includer) => {
   const folder = createFolder(files);
   const output = join(folder, "milvus");
-  const script = '. src/compiler/emit/scripts/docker/includer.sh; find_includer "$0"';
+  const script = '. targets/shared/scripts/docker/includer.sh; find_includer "$0"';
   const { stdout } = spawnSync("sh", ["-euc", script, output], { encoding: "utf8" });
 
   const expected = includer && join(folder, includer);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { compareStores, isSameStore } from "../../../src/compiler/read/compare-stores.ts";
-import { known } from "../../../src/compiler/read/value.ts";
+import { compareStores, isSameStore } from "../../../src/view/compare-stores.ts";
+import { known } from "../../../src/view/value.ts";
 
 const view = { place: {}, settings: new Map(), workloads: [] };
 const disk = (name, kind = "volume") => ({ kind, source: known(name), below: "" });

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose's variables
 import { expect, test } from "vitest";
-import { resolvedOf } from "../../../src/compiler/read/value.ts";
+import { resolvedOf } from "../../../src/view/value.ts";
 import { compose, overridden, read, storesIn } from "./support.ts";
 
 const usual = [

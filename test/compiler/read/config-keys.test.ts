@@ -1,7 +1,7 @@
 /** Reads existing Milvus configuration files as dotted keys. */
 import { expect, test } from "vitest";
-import { readYamlKeys } from "../../../src/compiler/read/config-keys.ts";
 import { build } from "../../../src/index.ts";
+import { readYamlKeys } from "../../../src/view/config-keys.ts";
 
 function read(text: string) {
   return readYamlKeys({ name: "user.yaml", text });

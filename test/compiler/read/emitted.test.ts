@@ -1,12 +1,12 @@
 /** The stores that a reader finds in emitted files are those of the IR. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { withoutAccount } from "../../../src/compiler/catalog/components/cloud-stores.ts";
-import { dataLine } from "../../../src/compiler/model/data-line.ts";
-import { externalOf } from "../../../src/compiler/model/queries.ts";
-import { readView } from "../../../src/compiler/read/read.ts";
-import { unreadClausesOf } from "../../../src/compiler/read/view.ts";
+import { withoutAccount } from "../../../src/catalog/components/cloud-stores.ts";
+import { dataLine } from "../../../src/ir/data-line.ts";
+import { externalOf } from "../../../src/ir/queries.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
+import { readView } from "../../../src/view/read.ts";
+import { unreadClausesOf } from "../../../src/view/view.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileProgram, emitted, isAccepted, isSupported } from "../../generator/compiled.ts";
 import { oneCluster } from "../../generator/program.ts";

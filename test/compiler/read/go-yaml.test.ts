@@ -1,7 +1,7 @@
 /** Compose and kubectl read each of these texts as the given value. */
 import { expect, test } from "vitest";
 import { textOfSpan } from "../../../src/base/text/source.ts";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 
 const read = (text) => loadYaml({ name: "a.yaml", text });
 

@@ -1,6 +1,6 @@
-import { readView } from "../../../src/compiler/read/read.ts";
-import { unreadClausesOf } from "../../../src/compiler/read/view.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
+import { readView } from "../../../src/view/read.ts";
+import { unreadClausesOf } from "../../../src/view/view.ts";
 
 /** A standalone as people write it, without any finding. */
 export const compose = `services:

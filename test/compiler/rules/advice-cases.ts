@@ -1,5 +1,5 @@
 /** Further edits of YAML files that a help advises: the code, the file, and the words before and after. */
-import { resource, userYaml, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { resource, userYaml, values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 
 const edit = (code, text, from, to) => ({ code, before: text, after: text.replace(from, to) });
 const operated = (...lines) => resource("components: { image: milvusdb/milvus:v2.6.27 }", ...lines);

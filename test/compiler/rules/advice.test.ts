@@ -3,10 +3,10 @@
  * as the first, and if `diff` ranks it as data at risk, the help says so.
  */
 import { describe, expect, test } from "vitest";
-import { hasRelease } from "../../../src/compiler/catalog/stores/store-releases.ts";
-import { fileRules } from "../../../src/compiler/rules/file-rules.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { fileRules } from "../../../src/advice/rules/file-rules.ts";
+import { rules } from "../../../src/advice/rules/index.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { hasRelease } from "../../../src/catalog/stores/store-releases.ts";
 import { check, diff } from "../../../src/index.ts";
 import { applyFix } from "../../support/fixes.ts";
 import { furtherEdits, imagesToReplace } from "./advice-cases.ts";

@@ -6,8 +6,8 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { rules } from "../../../src/advice/rules/index.ts";
 import type { Resolution } from "../../../src/compiler/compile.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
 import { described } from "../../support/compile.ts";
 import { checkFixture, checkForAllTargets, resolveFixture } from "../../support/fixture.ts";
 

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { programOf } from "../../../src/compiler/rules/examples.ts";
-import type { ListedRule } from "../../../src/compiler/rules/index.ts";
+import { programOf } from "../../../src/advice/rules/examples.ts";
+import type { ListedRule } from "../../../src/advice/rules/index.ts";
 
 export function sectionsOf(category: string): ReadonlyMap<string, string> {
   const text = readFileSync(join(import.meta.dirname, "cases", `${category}.txt`), "utf8");

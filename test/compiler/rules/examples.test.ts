@@ -1,9 +1,9 @@
 /** All rules: their examples, fixes, names and places. */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
-import type { Rule } from "../../../src/compiler/rules/rule.ts";
+import type { Rule } from "../../../src/compiler/passes/rule.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
 import { compileSources, compileText, described } from "../../support/compile.ts";
 import { casesOf, sectionsOf } from "./cases.ts";
@@ -25,7 +25,7 @@ describe("the list of rules", () => {
     const codes = rules.map(({ code }) => code);
     expect(codes).toEqual([...new Set(codes)]);
     for (const { code, category } of rules)
-      expect(existsSync(`src/compiler/rules/${category}/${code}.ts`), `${category}/${code}`).toBe(
+      expect(existsSync(`src/advice/rules/${category}/${code}.ts`), `${category}/${code}`).toBe(
         true,
       );
   });

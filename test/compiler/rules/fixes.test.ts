@@ -1,7 +1,7 @@
 /** The text after fixes of rules: no empty blocks, correct lines, and comments. */
 import { expect, test } from "vitest";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
-import { stableVersion } from "../../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
 import { compileSources, compileText } from "../../support/compile.ts";
 import { applyFix } from "../../support/fixes.ts";

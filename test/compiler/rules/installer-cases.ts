@@ -1,5 +1,5 @@
 /** Helm values and resources for installers.test.ts. */
-import { object, resource, userYaml, values } from "../../../src/compiler/rules/yaml-examples.ts";
+import { object, resource, userYaml, values } from "../../../src/advice/rules/yaml-examples.ts";
 
 const alone = (...lines) =>
   values(...lines, "cluster: { enabled: false }", "pulsarv3: { enabled: false }");

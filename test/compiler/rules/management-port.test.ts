@@ -1,7 +1,7 @@
 /** `open-management-port` depends on who reaches port 9091, and says the same of a program and of its output. */
 
 import { expect, test } from "vitest";
-import { listenersOf } from "../../../src/compiler/catalog/listeners.ts";
+import { listenersOf } from "../../../src/catalog/listeners.ts";
 import { build, check } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText } from "../../support/compile.ts";

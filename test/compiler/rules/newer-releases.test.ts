@@ -1,6 +1,6 @@
 /** What is newer than a table of milvusc is at most a warning that says so, and `--fix` leaves it alone. */
 import { expect, test } from "vitest";
-import { stableVersion } from "../../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import { build, check, fix } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 

@@ -3,11 +3,11 @@
  * checked as if somebody had written them by hand.
  */
 import { expect, test } from "vitest";
-import { produceAll } from "../../../src/compiler/emit/produce.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { check } from "../../../src/index.ts";
 import { compile, loadTargets } from "../../../src/review/programs.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
+import { produceAll } from "../../../targets/shared/produce.ts";
 import { casesOf } from "./cases.ts";
 import { exceptions } from "./output-exceptions.ts";
 

@@ -1,7 +1,7 @@
 /** What a help or a fix prints can be pasted into its program, alone and with the other advice of the run. */
 import { expect, test } from "vitest";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
 import { locate } from "../../../src/compiler/syntax/find.ts";
 import { allCodes } from "../../../src/review/codes.ts";
 import { createCompiler } from "../../../src/review/programs.ts";

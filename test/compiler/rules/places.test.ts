@@ -1,7 +1,7 @@
 /** Rules report the exact words, once for each mistake, and nothing in valid programs. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { rules } from "../../../src/compiler/rules/index.ts";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { compileSources, compileText, described, resolveSources } from "../../support/compile.ts";
 import { markedText } from "../../support/marked.ts";
 

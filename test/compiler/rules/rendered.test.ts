@@ -6,10 +6,10 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { type ListedRule, rules } from "../../../src/advice/rules/index.ts";
 import { renderPretty } from "../../../src/base/diagnostics/render/pretty.ts";
 import { check } from "../../../src/compiler/compile.ts";
-import { type ListedRule, rules } from "../../../src/compiler/rules/index.ts";
-import type { Rule } from "../../../src/compiler/rules/rule.ts";
+import type { Rule } from "../../../src/compiler/passes/rule.ts";
 import { targets } from "../../../targets/all.ts";
 import { resolveSources } from "../../support/compile.ts";
 import { casesOf } from "./cases.ts";

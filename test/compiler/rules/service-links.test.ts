@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { resource } from "../../../src/compiler/rules/yaml-examples.ts";
+import { resource } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 test.each([

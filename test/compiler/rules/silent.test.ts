@@ -1,6 +1,6 @@
 /** One mistake is one diagnostic: rules do not report what another rule reports. */
 import { expect, test } from "vitest";
-import { rules } from "../../../src/compiler/rules/index.ts";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { compileText, described } from "../../support/compile.ts";
 
 const production =

@@ -1,8 +1,8 @@
 /** Fixes are suggested where they help, and are only safe if nothing is lost. */
 import { expect, test } from "vitest";
+import { rules } from "../../../src/advice/rules/index.ts";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { lineOf } from "../../../src/compiler/catalog/version.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
+import { lineOf } from "../../../src/catalog/version.ts";
 import { compileSources, compileText } from "../../support/compile.ts";
 
 function fixesOf(code: string, text: string) {

@@ -6,7 +6,7 @@ import {
   resource,
   userYaml,
   values,
-} from "../../../src/compiler/rules/yaml-examples.ts";
+} from "../../../src/advice/rules/yaml-examples.ts";
 
 const ingress = (backend, path = "/", annotations = "") =>
   `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: { name: web, annotations: {${annotations}} }\n` +

@@ -1,5 +1,5 @@
-/** Further YAML examples of rules, by code. Their form is that of src/compiler/rules/yaml-examples.ts. */
-import { twoStandalones } from "../../../src/compiler/rules/storage/shared-place.ts";
+/** Further YAML examples of rules, by code. Their form is that of src/advice/rules/yaml-examples.ts. */
+import { twoStandalones } from "../../../src/advice/rules/storage/shared-place.ts";
 import {
   manifests,
   object,
@@ -7,7 +7,7 @@ import {
   userYaml,
   values,
   yamlOf,
-} from "../../../src/compiler/rules/yaml-examples.ts";
+} from "../../../src/advice/rules/yaml-examples.ts";
 
 const app = (...lines) => ({ app: ["image: example/app:1", ...lines] });
 

@@ -5,7 +5,7 @@ import {
   userYaml,
   values,
   yamlOf,
-} from "../../../src/compiler/rules/yaml-examples.ts";
+} from "../../../src/advice/rules/yaml-examples.ts";
 
 const release = (tag, line) => ({ etcd: [`image: quay.io/coreos/etcd:${tag}`, line] });
 const shellCheck = "healthcheck: { test: [CMD-SHELL, etcdctl endpoint health] }";

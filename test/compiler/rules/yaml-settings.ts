@@ -1,12 +1,12 @@
 /** YAML examples of what an installer, a pod or a replaced file makes of Milvus' settings. */
-import { twoStandalones } from "../../../src/compiler/rules/storage/shared-place.ts";
+import { twoStandalones } from "../../../src/advice/rules/storage/shared-place.ts";
 import {
   manifests,
   object,
   resource,
   userYaml,
   values,
-} from "../../../src/compiler/rules/yaml-examples.ts";
+} from "../../../src/advice/rules/yaml-examples.ts";
 
 const mounted = (name, text, version = "v2.5.27") =>
   manifests(

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: references in YAML
 /** YAML examples of the rules about starting and connecting. yaml-cases.ts has the others. */
-import { manifests, object, values } from "../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, object, values } from "../../../src/advice/rules/yaml-examples.ts";
 
 const etcd = (flags) => ({
   etcd: `command: etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://etcd:2379 ${flags}`,

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: variables of Compose
 /** YAML examples of stores that Milvus does not use, cannot reach, or keeps on a disk that is partly unknown. */
-import { values } from "../../../src/compiler/rules/yaml-examples.ts";
+import { values } from "../../../src/advice/rules/yaml-examples.ts";
 
 const idle = (...minio) => ({ minio, standalone: ["MINIO_ADDRESS:", "COMMON_STORAGETYPE: local"] });
 const unawaited = (line) => ({ ...idle(line), standalone: [...idle().standalone, "depends_on:"] });

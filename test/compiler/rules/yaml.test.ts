@@ -5,10 +5,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { fileRules } from "../../../src/advice/rules/file-rules.ts";
+import { rules } from "../../../src/advice/rules/index.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { renderDiagnostic } from "../../../src/base/diagnostics/render/pretty.ts";
-import { fileRules } from "../../../src/compiler/rules/file-rules.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { check } from "../../../src/index.ts";
 
 /** Each file has `wrong` and `right` examples by code. */
@@ -62,7 +62,7 @@ test("the findings are those of the golden", async () => {
 
 test("each rule for YAML files is in the file of its name, and each code is used once", () => {
   for (const { code, category } of fileRules)
-    expect(existsSync(`src/compiler/rules/${category}/${code}.ts`), code).toBe(true);
+    expect(existsSync(`src/advice/rules/${category}/${code}.ts`), code).toBe(true);
   expect(new Set(codes(all)).size).toBe(all.length);
   expect(codes(applied)).toEqual(
     expect.arrayContaining(

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { defaultShape, vectorsThatFit } from "../../../src/compiler/catalog/sizing/capacity.ts";
+import { defaultShape, vectorsThatFit } from "../../../src/catalog/sizing/capacity.ts";
 import { fix } from "../../../src/index.ts";
 import { outputOf } from "../../generator/compiled.ts";
 import { patience, runs } from "../../generator/runs.ts";

@@ -1,8 +1,8 @@
 /** The model of failures against a search through all placements, losses and assignments of nodes to copies. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { failuresOf, verdictOf } from "../../../src/compiler/survival/failures.ts";
-import { topologyOf } from "../../../src/compiler/survival/topology.ts";
+import { failuresOf, verdictOf } from "../../../src/advice/survival/failures.ts";
+import { topologyOf } from "../../../src/advice/survival/topology.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { resolveSources } from "../../support/compile.ts";
 import { design, programOf, quorumOf } from "./programs.ts";

@@ -1,6 +1,6 @@
 /** `build` and `apply` stop once if a default would change an existing cluster, and `--fix` keeps it as it is. */
 import { describe, expect, test } from "vitest";
-import { stableVersion } from "../../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { program, targets, World } from "./world.ts";
 

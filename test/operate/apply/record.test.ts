@@ -516,7 +516,7 @@ test.each([
     expect(await verdict(world, text)).toBe(code);
 
     const restored = world.copy();
-    const script = ". src/compiler/emit/scripts/backup/folder-restore.sh; with_recorded_restore";
+    const script = ". targets/shared/scripts/backup/folder-restore.sh; with_recorded_restore";
     const content = execFileSync("sh", ["-c", script], {
       input: readRecord(world),
       encoding: "utf8",
@@ -546,7 +546,7 @@ describe.each(targets)("%s: after the data check has refused an older Milvus", (
 
   /** The refusal is printed by the script's own code, so that a new wording can't go unnoticed. */
   async function refused(newer, later = "") {
-    const script = readFileSync("src/compiler/emit/data-check/8-verdict.sh", "utf8");
+    const script = readFileSync("targets/shared/data-check/8-verdict.sh", "utf8");
     const [refuse] = /^refuse_older_line\(\) \{.*?^\}/ms.exec(script);
     const command = `print_accept_commands() { :; }; ${refuse}; own_line=2.6 newer=${newer} refuse_older_line`;
     const said = execFileSync("bash", ["-c", command], { encoding: "utf8" });

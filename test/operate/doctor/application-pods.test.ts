@@ -1,6 +1,6 @@
 /** The applications on Kubernetes: in Milvus' namespace, and in those that a network policy lets in. */
 import { expect, test } from "vitest";
-import { clientErrors } from "../../../src/compiler/catalog/clients/errors.ts";
+import { clientErrors } from "../../../src/catalog/clients/errors.ts";
 import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { clock } from "./milvus.ts";

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { clientErrors } from "../../../src/compiler/catalog/clients/errors.ts";
+import { clientErrors } from "../../../src/catalog/clients/errors.ts";
 import { doctor } from "../../../src/index.ts";
 import { printObservations } from "../../../src/operate/cluster/observations/observations.ts";
 import { createApplicationLog } from "../../../src/operate/doctor/applications/log.ts";

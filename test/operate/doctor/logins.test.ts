@@ -1,9 +1,9 @@
 /** Which login the doctor uses, where it sends it, and what it reports of it. */
 import { expect, test } from "vitest";
-import { normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import { known, symbolic } from "../../../src/compiler/read/value.ts";
+import { normalizeKey } from "../../../src/catalog/configuration.ts";
 import { readRootPassword } from "../../../src/operate/cluster/root-password.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { known, symbolic } from "../../../src/view/value.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { examine, summary } from "./cluster.ts";
 

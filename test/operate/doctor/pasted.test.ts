@@ -1,6 +1,6 @@
 /** The statements that the doctor prints can be pasted into the program, and it names that program from here. */
 import { expect, test } from "vitest";
-import { groupVariable } from "../../../src/compiler/model/groups.ts";
+import { groupVariable } from "../../../src/ir/groups.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { writeSetting } from "../../../src/operate/doctor/remedies.ts";
 import { read } from "../../compiler/read/support.ts";

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { signatures } from "../../../src/compiler/catalog/signatures.ts";
+import { signatures } from "../../../src/catalog/signatures.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { createDigest } from "../../../src/operate/doctor/logs.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";

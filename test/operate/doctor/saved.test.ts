@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { signatures } from "../../../src/compiler/catalog/signatures.ts";
+import { signatures } from "../../../src/catalog/signatures.ts";
 import { doctor } from "../../../src/index.ts";
 import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { milvusc } from "../../support/command-line.ts";

@@ -1,7 +1,7 @@
 /** A procedure on Kubernetes gives Milvus the same time to stop as `destroy` does. */
 import { expect, test } from "vitest";
-import { finalStopSeconds } from "../../../src/compiler/emit/steps.ts";
 import { secondSignal } from "../../../src/operate/apply/steps/final-stop.ts";
+import { finalStopSeconds } from "../../../targets/shared/steps.ts";
 import { long, Team } from "./kubernetes/team.ts";
 
 test(

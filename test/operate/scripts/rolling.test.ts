@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { roles, upgradeOrder } from "../../../src/compiler/catalog/milvus/roles.ts";
-import { lineOf } from "../../../src/compiler/catalog/version.ts";
+import { roles, upgradeOrder } from "../../../src/catalog/milvus/roles.ts";
+import { lineOf } from "../../../src/catalog/version.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { upgradeScript } from "./upgrade-scripts.ts";
 

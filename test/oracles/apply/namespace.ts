@@ -1,7 +1,7 @@
 /** A namespace on an API server without controllers. No pod runs: `reconcile` declares each workload ready. */
 
 import { existsSync, readFileSync } from "node:fs";
-import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
+import { layOut } from "../../../targets/shared/kubernetes/layout.ts";
 import { run } from "../support.ts";
 import { valueFor } from "./secret-values.ts";
 import { foreignKey, listForeignObjects, teamLabel } from "./unfriendly.ts";

@@ -1,9 +1,9 @@
 /** Helm and the operator are judged by what they install: each Helm renders it, and a real API server applies it. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
-import type { Target } from "../../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
-import { namespaceOf } from "../../../src/compiler/model/target-settings.ts";
+import type { Target } from "../../../src/compiler/target.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
+import { namespaceOf } from "../../../src/ir/target-settings.ts";
 import { helm } from "../../../targets/helm/target.ts";
 import { operator } from "../../../targets/operator/target.ts";
 import { emitted, isSupported } from "../../generator/compiled.ts";

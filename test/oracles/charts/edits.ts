@@ -1,6 +1,6 @@
 /** Values as people write them, and an ordinary edit for each key of the chart. */
 import { parse } from "yaml";
-import type { Chart } from "../../../src/compiler/catalog/charts/index.ts";
+import type { Chart } from "../../../src/catalog/charts/index.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 
 export const bases: Readonly<Record<string, Tree>> = parse(`

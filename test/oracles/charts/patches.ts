@@ -1,7 +1,7 @@
 /** What the folders for Argo CD and Flux must add to the rendered chart. */
 
 import { expect } from "vitest";
-import { readPatches } from "../../../src/compiler/model/chart-patches.ts";
+import { readPatches } from "../../../src/ir/chart-patches.ts";
 import { find, type Tree } from "../../targets/k8s/manifests.ts";
 
 export const placed =

@@ -1,13 +1,13 @@
 /** What must hold for the objects in a namespace, whoever created them. Each property returns its violations. */
 import { parse } from "yaml";
+import { isMilvus } from "../../../src/ir/queries.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
 import {
   metadataOf,
   placement,
   readSettings,
   storageClassOf,
-} from "../../../src/compiler/emit/kubernetes/settings.ts";
-import { isMilvus } from "../../../src/compiler/model/queries.ts";
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
+} from "../../../targets/shared/kubernetes/settings.ts";
 import { matches } from "../../targets/equivalence/from-kubernetes.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, parseAllDocuments } from "yaml";
-import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
+import { chartNamed } from "../../../src/catalog/charts/index.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { type Availability, isThere, lastLines, run } from "../support.ts";
 

@@ -7,7 +7,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
+import { chartNamed } from "../../../src/catalog/charts/index.ts";
 import { isAtLeastRank } from "../../../src/review/changes/kind.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { withOracle } from "../support.ts";

@@ -1,7 +1,7 @@
 /** Asks the rendered chart and `diff` the same question about two files of values: what restarts, and how bad is it? */
 import { isDeepStrictEqual } from "node:util";
-import { parseBytes } from "../../../src/compiler/model/quantity.ts";
 import { diff } from "../../../src/index.ts";
+import { parseBytes } from "../../../src/ir/quantity.ts";
 import { isAtLeastRank, type Rank, ranks } from "../../../src/review/changes/kind.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { type Helm, renderRelease } from "./render.ts";

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { isAtLeast } from "../../../src/compiler/catalog/version.ts";
+import { isAtLeast } from "../../../src/catalog/version.ts";
 import { check } from "../../../src/index.ts";
 import { helm } from "../../../targets/helm/target.ts";
 import { compileProgram, emitted, isAccepted, isSupported } from "../../generator/compiled.ts";

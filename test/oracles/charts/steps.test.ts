@@ -1,6 +1,6 @@
 /** Without Helm, `diff` names the workloads that the step from one chart to the next restarts. */
 import { expect, test } from "vitest";
-import { listKnownCharts } from "../../../src/compiler/catalog/charts/index.ts";
+import { listKnownCharts } from "../../../src/catalog/charts/index.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, skipWithoutChart } from "./render.ts";
 import { askChart, askDiff } from "./restarts.ts";

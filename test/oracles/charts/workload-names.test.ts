@@ -1,8 +1,8 @@
 /** Scripts and `Wait` steps name the workloads of a release without rendering it. Here the chart has to agree. */
 import { expect, test } from "vitest";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { ownNames } from "../../../src/operate/scripts/kubernetes/own-workloads.ts";
-import { reader } from "../../../src/review/readers/helm/reader.ts";
+import { reader } from "../../../src/view/readers/helm/reader.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, placeOf, template } from "./render.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { stableVersion } from "../../../src/compiler/catalog/version.ts";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import { check } from "../../../src/index.ts";
 import { findBrowser, startBrowser } from "../browser.ts";
 import { isThere, lastLines, run, withOracle } from "../support.ts";

@@ -1,6 +1,6 @@
 /** What Milvus reads from its files and variables, without the readers of milvusc. Only the defaults are the catalog's. */
 import { parse } from "yaml";
-import { findKey, isReadBy } from "../../../src/compiler/catalog/configuration.ts";
+import { findKey, isReadBy } from "../../../src/catalog/configuration.ts";
 import { leaves, reduced, wordsOf } from "./mutations.ts";
 
 /** `files` are texts, the weakest first. */

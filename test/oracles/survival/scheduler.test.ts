@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { starter } from "../../../src/cli/starters.ts";
-import { sizeOf } from "../../../src/compiler/model/size.ts";
+import { sizeOf } from "../../../src/ir/size.ts";
 import { targets } from "../../../targets/all.ts";
 import { followHelps } from "../../compiler/survival/follow.ts";
 import { design, programOf, quorumOf } from "../../compiler/survival/programs.ts";

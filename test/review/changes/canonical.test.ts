@@ -1,6 +1,6 @@
 /** `diff` reports a new container where Compose makes one. test/oracles/compose-hash.test.ts asks Compose itself. */
 import { expect, test } from "vitest";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { diffOfSides, isReplacedIn, writtenEdits } from "../../oracles/compose-edits.ts";
 
 test.each(writtenEdits)("$title", async ({ sides, isReplaced }) => {

@@ -1,6 +1,6 @@
 /** Helm deletes what leaves its manifest, so `diff` names each object that disappears. */
 import { expect, test } from "vitest";
-import { manifests, object } from "../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, object } from "../../../src/advice/rules/yaml-examples.ts";
 import { diff } from "../../../src/index.ts";
 import { edited, standalone } from "./support.ts";
 

@@ -1,7 +1,7 @@
 /** `check --fix-yaml`: the fixes that test/oracles/fix-yaml.test.ts does not draw, and each reason against a fix. */
 import { describe, expect, test } from "vitest";
-import { stableVersion } from "../../../src/compiler/catalog/version.ts";
-import { resource, userYaml, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { resource, userYaml, values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { stableVersion } from "../../../src/catalog/version.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { linesWith } from "../lines.ts";
 

@@ -1,6 +1,6 @@
 /** `allow unmounted-data` means the same for `--fix-yaml` and for `diff`. */
 import { expect, test } from "vitest";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { diff as diffOfApi } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 

@@ -1,8 +1,8 @@
 /** The exact bytes of each kind of edit. */
 import { expect, test } from "vitest";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { addEntries, addItems, listToMap, replaceValue } from "../../../src/review/fix/editor.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 
 function edited(text, edit, value) {
   const [document] = loadYaml({ name: "a.yaml", text }).value.documents;

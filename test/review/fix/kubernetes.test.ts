@@ -2,11 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import {
-  siloClientImage,
-  siloImage,
-} from "../../../src/compiler/catalog/stores/withdrawn-images.ts";
-import { manifests, resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, resource, values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { siloClientImage, siloImage } from "../../../src/catalog/stores/withdrawn-images.ts";
 import { savedText } from "../../operate/doctor/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 

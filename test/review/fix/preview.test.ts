@@ -1,7 +1,7 @@
 /** A plain `check` says what the fixer knows: how many fixes there are, and what an edit risks. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { linesWith } from "../lines.ts";
 import { drawnProjects } from "./drawn.ts";

@@ -1,6 +1,6 @@
 /** `--unsafe-fixes` mends in a program what it mends in YAML, under the same guards. */
 import { expect, test } from "vitest";
-import { programOf } from "../../../src/compiler/rules/examples.ts";
+import { programOf } from "../../../src/advice/rules/examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { linesWith } from "../lines.ts";
 

@@ -1,10 +1,7 @@
 /** Each withdrawn image is replaced, or named in the last lines. */
 import { expect, test } from "vitest";
-import {
-  siloClientImage,
-  siloImage,
-} from "../../../src/compiler/catalog/stores/withdrawn-images.ts";
-import { resource, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { resource, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { siloClientImage, siloImage } from "../../../src/catalog/stores/withdrawn-images.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { linesWith } from "../lines.ts";
 

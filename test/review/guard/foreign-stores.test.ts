@@ -1,6 +1,6 @@
 /** Milvus on the network of an application that has services with the names of its stores. */
 import { describe, expect, test } from "vitest";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 

@@ -1,10 +1,10 @@
 /** An update of milvusc leaves the files alone in which only the header's version would change. */
 import { expect, test } from "vitest";
 import { toolVersion } from "../../../src/base/version.ts";
-import { produce } from "../../../src/compiler/emit/produce.ts";
-import type { Target } from "../../../src/compiler/emit/target.ts";
+import type { Target } from "../../../src/compiler/target.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { k8s } from "../../../targets/k8s/target.ts";
+import { produce } from "../../../targets/shared/produce.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { resolveText } from "../../targets/k8s/manifests.ts";
 

@@ -1,9 +1,9 @@
 /** An import of values or of a resource changes nothing. test/oracles/import/adoption.test.ts lets Helm judge that. */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { locatesData } from "../../../src/compiler/catalog/charts/data-values.ts";
-import { valueAt, valueEntries } from "../../../src/compiler/model/value-keys.ts";
+import { locatesData } from "../../../src/catalog/charts/data-values.ts";
 import { previewYaml } from "../../../src/editor/pasted.ts";
+import { valueAt, valueEntries } from "../../../src/ir/value-keys.ts";
 import { differingKeys, withoutLeaves } from "../../../src/review/import/adopt/compare.ts";
 import { mutations } from "../../oracles/import/mutations.ts";
 import { resourceAdditions, resourceSamples } from "../../oracles/import/samples.ts";

@@ -1,6 +1,6 @@
 /** Inputs for which "Same data" would be a guess or would hide a loss, and those that only look so. */
 import { expect, test } from "vitest";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { linesWith } from "../lines.ts";
 import { imported, installed, obstaclesIn, refused } from "./support.ts";
 

@@ -1,7 +1,7 @@
 /** Milvus' Compose file has a job that sets the data folder's owner, and that shares Milvus' image. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { lineOf } from "../../../src/compiler/catalog/version.ts";
+import { lineOf } from "../../../src/catalog/version.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const awaitsJob = "depends_on: { prepare: { condition: service_completed_successfully } }";

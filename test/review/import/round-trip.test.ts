@@ -1,16 +1,12 @@
 /** Importing our own output, without its comments, gives a program with the same stores, members and ports. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { chartFor } from "../../../src/compiler/catalog/charts/index.ts";
-import { dataLine } from "../../../src/compiler/model/data-line.ts";
-import { isMilvus } from "../../../src/compiler/model/queries.ts";
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
-import {
-  namespaceOf,
-  releaseOf,
-  writtenChartOf,
-} from "../../../src/compiler/model/target-settings.ts";
+import { chartFor } from "../../../src/catalog/charts/index.ts";
 import { importDeployment } from "../../../src/index.ts";
+import { dataLine } from "../../../src/ir/data-line.ts";
+import { isMilvus } from "../../../src/ir/queries.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
+import { namespaceOf, releaseOf, writtenChartOf } from "../../../src/ir/target-settings.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileAnew, emitted, isSupported } from "../../generator/compiled.ts";
 import { resolved } from "../../generator/deployment.ts";

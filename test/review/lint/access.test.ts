@@ -1,6 +1,6 @@
 /** Who gets into a hand-written deployment: open ports, and the roles that enforce logins. */
 import { expect, test } from "vitest";
-import { object, resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { object, resource, values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const report = async (files, ...words: string[]) =>

@@ -1,7 +1,7 @@
 /** What `check` has only assumed, or could not read, is never passed off as known. */
 import { expect, test } from "vitest";
-import { findChartLimit } from "../../../src/compiler/catalog/charts/assumed.ts";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { findChartLimit } from "../../../src/catalog/charts/assumed.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const archive = "https://milvus-io.github.io/milvus-helm/";

@@ -3,9 +3,9 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { textOfSpan } from "../../../src/base/text/source.ts";
-import { readCodes } from "../../../src/compiler/read/diagnostics.ts";
 import { build, check } from "../../../src/index.ts";
 import { fileCodes } from "../../../src/review/lint/diagnostics.ts";
+import { readCodes } from "../../../src/view/diagnostics.ts";
 import { compose, manifests, overridden, resource } from "../../compiler/read/support.ts";
 import { runs } from "../../generator/runs.ts";
 

@@ -1,7 +1,7 @@
 /** `check` of a folder in which an application has its own files, or takes Milvus' address from an env_file. */
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { values } from "../../../src/compiler/rules/yaml-examples.ts";
+import { values } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { standalone } from "../import/files.ts";
 

@@ -1,13 +1,13 @@
 /** What the rules for programs see of a YAML file: every service, and none of our defaults. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { lineName, stableVersion } from "../../../src/compiler/catalog/version.ts";
-import { readView } from "../../../src/compiler/read/read.ts";
-import { rules } from "../../../src/compiler/rules/index.ts";
-import { values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { rules } from "../../../src/advice/rules/index.ts";
+import { values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { lineName, stableVersion } from "../../../src/catalog/version.ts";
 import { check } from "../../../src/index.ts";
 import { decompile } from "../../../src/review/import/decompile.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
+import { readView } from "../../../src/view/read.ts";
 
 const sourcesOf = (example) => [{ name: "compose.yaml", text: yamlOf(example) }];
 const found = async (example) =>
@@ -117,7 +117,7 @@ test("the guide to rules lists the statements that a YAML file reaches", async (
     const { value: view } = await readView(sourcesOf(example), targetEntries);
     decompile(view, { name: "a", purpose: "check" }).cluster.settings.forEach(collect);
   }
-  const page = readFileSync("src/compiler/rules/README.md", "utf8");
+  const page = readFileSync("src/advice/rules/README.md", "utf8");
   const [, reached, lost] = /contains\sonly\s(.*?)It\snever\scontains\s(.*?)\n\n/s.exec(page);
   const wordsOf = (text) => [...text.matchAll(/`([a-z-]+)`/g)].map(([, word]) => word);
   const inner = ["standalone", "access-key", "secret-key", "certificate"];

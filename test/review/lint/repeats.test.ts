@@ -1,6 +1,6 @@
 /** What `check` says once, although several files have it. */
 import { expect, test } from "vitest";
-import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const open = yamlOf({ standalone: "ports: [9091:9091]" });

@@ -7,7 +7,7 @@ import {
   resource,
   values,
   yamlOf,
-} from "../../../src/compiler/rules/yaml-examples.ts";
+} from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { linesWith } from "../lines.ts";
 

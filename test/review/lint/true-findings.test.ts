@@ -1,7 +1,7 @@
 /** Findings that must be true for the whole file, with advice that fits it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { userYaml, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { userYaml, values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 async function findings(files: Record<string, string>, code?: string) {

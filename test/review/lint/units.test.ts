@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: marks of a template
 /** Which manifests are read together, and what is said about the objects that they lack. */
 import { expect, test } from "vitest";
-import { manifests, object } from "../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, object } from "../../../src/advice/rules/yaml-examples.ts";
 import { check } from "../../../src/index.ts";
 
 const minio = `apiVersion: apps/v1

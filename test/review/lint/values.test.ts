@@ -1,7 +1,7 @@
 /** Which files `check` takes for values of the Milvus chart, and which other files it reads with them. */
 import { expect, test } from "vitest";
+import { manifests, object, resource, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { textOfSpan } from "../../../src/base/text/source.ts";
-import { manifests, object, resource, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { check, diff, importDeployment } from "../../../src/index.ts";
 
 /** Each finding as its code and the words that it underlines. */

@@ -2,9 +2,9 @@
 import * as fc from "fast-check";
 import { parse } from "yaml";
 import { textOfSpan } from "../../../src/base/text/source.ts";
-import { dependencyOf } from "../../../src/compiler/model/queries.ts";
-import { valueEntries } from "../../../src/compiler/model/value-keys.ts";
 import { build, importDeployment } from "../../../src/index.ts";
+import { dependencyOf } from "../../../src/ir/queries.ts";
+import { valueEntries } from "../../../src/ir/value-keys.ts";
 import { generatedValues } from "../import/generated-values.ts";
 
 export const place = { release: "shop", namespace: "search", chart: "5.0.19" };

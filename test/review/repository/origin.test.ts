@@ -1,8 +1,8 @@
 /** A finding in Kustomize's output is shown in the file that has the value. */
 import { expect, test } from "vitest";
 import { spanOf, textOfSpan } from "../../../src/base/text/source.ts";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { findInManifests } from "../../../src/review/repository/render/origin.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 
 const deployment = (name: string, variables: string): string =>
   `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: ${name} }, spec: { env: [${variables}] } }`;

@@ -1,6 +1,6 @@
 /** What looks like a comment inside a string must not hide an edit, and a real comment must not count as one. */
 import { describe, expect, test } from "vitest";
-import { documentsOf, leavesIn } from "../../../src/compiler/read/leaves.ts";
+import { documentsOf, leavesIn } from "../../../src/view/leaves.ts";
 import { diffOf } from "./support.ts";
 
 const bucket = 'set {\n    name = "minio.bucketName"\n    value = "photos"\n  }';

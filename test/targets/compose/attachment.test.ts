@@ -1,6 +1,6 @@
 /** The networks of services and load balancers. */
 import { describe, expect, test } from "vitest";
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
 import { attach } from "../../../targets/compose/attachment.ts";
 import { attu } from "./components.ts";
 import { distributed, standalone } from "./deployments.ts";

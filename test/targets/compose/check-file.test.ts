@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { loadYaml } from "../../../src/compiler/read/yaml.ts";
 import { runningView } from "../../../src/operate/cluster/docker/running-view.ts";
-import { reader } from "../../../src/review/readers/compose/reader.ts";
+import { reader } from "../../../src/view/readers/compose/reader.ts";
+import { loadYaml } from "../../../src/view/yaml.ts";
 import { frozenText } from "../../compat/releases.ts";
 import { milvusc } from "../../support/command-line.ts";
 

@@ -7,7 +7,7 @@ import type {
   TemplatePart,
   Variable,
   Volume,
-} from "../../../src/compiler/model/schema.ts";
+} from "../../../src/ir/schema.ts";
 
 export const gibi = 2 ** 30;
 

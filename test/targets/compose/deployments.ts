@@ -4,7 +4,7 @@ import {
   Deployment,
   type StartDependency,
   type Template,
-} from "../../../src/compiler/model/schema.ts";
+} from "../../../src/ir/schema.ts";
 import { data, each, endpoint, etcd, gibi, host, kafka, milvus, minio } from "./components.ts";
 
 export function need(from: string, to: string, endpoint?: string): Connection {

@@ -1,7 +1,7 @@
 /** Settings that Compose does not support. */
 import { expect, test } from "vitest";
-import type { IrPath } from "../../../src/compiler/model/origins.ts";
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
+import type { IrPath } from "../../../src/ir/origins.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { component, data } from "./components.ts";
 import { deployment, distributed, standalone } from "./deployments.ts";

@@ -1,5 +1,5 @@
 /** A hand-written deployment with everything that the ones in deployments.ts do not have. */
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
 import { attu, component, data, each, endpoint, gibi, milvus } from "./components.ts";
 import { deployment, need, ready } from "./deployments.ts";
 

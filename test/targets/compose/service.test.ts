@@ -1,14 +1,8 @@
 /** Parts of services: resources, volumes, health, ports, configuration, names. */
 import { describe, expect, test } from "vitest";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
-import { nestSettings } from "../../../src/compiler/emit/settings-file.ts";
-import { takeName } from "../../../src/compiler/emit/target.ts";
-import type {
-  Check,
-  Component,
-  Deployment,
-  TargetSetting,
-} from "../../../src/compiler/model/schema.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
+import { takeName } from "../../../src/compiler/target.ts";
+import type { Check, Component, Deployment, TargetSetting } from "../../../src/ir/schema.ts";
 import {
   composeBytes,
   composeCpus,
@@ -17,6 +11,7 @@ import {
 } from "../../../targets/compose/container.ts";
 import { variableName } from "../../../targets/compose/names.ts";
 import { publishedPort } from "../../../targets/compose/network.ts";
+import { nestSettings } from "../../../targets/shared/settings-file.ts";
 import { component, data } from "./components.ts";
 import { deployment, distributed } from "./deployments.ts";
 import { tree } from "./support.ts";

@@ -1,9 +1,9 @@
 /** Shared settings of services are written once, and no service gets settings of others. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { noted, plain, type Yaml } from "../../../src/compiler/emit/artifact.ts";
-import { printYaml } from "../../../src/compiler/emit/yaml.ts";
+import { noted, plain, type Yaml } from "../../../src/compiler/artifact.ts";
 import { type Service, share } from "../../../targets/compose/shared.ts";
+import { printYaml } from "../../../targets/shared/yaml.ts";
 
 function service(name: string, fields: Readonly<Record<string, Yaml>>, group = "all"): Service {
   return { name, group, fields: new Map(Object.entries(fields)) };

@@ -1,13 +1,13 @@
 /** Compiles deployments to a Compose file, as plain values and as text. */
 
 import { spanOf } from "../../../src/base/text/source.ts";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
-import { produce } from "../../../src/compiler/emit/produce.ts";
-import { type IrPath, Origins, type Resolved } from "../../../src/compiler/model/origins.ts";
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
+import { type IrPath, Origins, type Resolved } from "../../../src/ir/origins.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
 import { composeFile } from "../../../targets/compose/compose-file.ts";
 import { layOut } from "../../../targets/compose/layout.ts";
 import { compose } from "../../../targets/compose/target.ts";
+import { produce } from "../../../targets/shared/produce.ts";
 import { compileText, described } from "../../support/compile.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: parsed YAML has no type

@@ -1,9 +1,9 @@
 /** Whole files, read as YAML 1.1 and as YAML 1.2, with hostile texts at each place. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { readStamp } from "../../../src/compiler/emit/stamp.ts";
-import { type Component, Deployment } from "../../../src/compiler/model/schema.ts";
+import { type Component, Deployment } from "../../../src/ir/schema.ts";
 import { compose } from "../../../targets/compose/target.ts";
+import { readStamp } from "../../../targets/shared/stamp.ts";
 import { component, host, variables } from "./components.ts";
 import { distributed, standalone } from "./deployments.ts";
 import { extended } from "./extended.ts";

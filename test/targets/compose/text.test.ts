@@ -1,6 +1,6 @@
 /** Texts with references in the syntax of Compose. */
 import { expect, test } from "vitest";
-import type { Template } from "../../../src/compiler/model/schema.ts";
+import type { Template } from "../../../src/ir/schema.ts";
 import { layOut } from "../../../targets/compose/layout.ts";
 import { isValidDefault, literal, renderText } from "../../../targets/compose/text.ts";
 import { each, host, self } from "./components.ts";

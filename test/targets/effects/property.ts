@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from "node:url";
 import { contentHash } from "../../../src/base/text/hash.ts";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
 import { clusters, groups, meetings } from "./cases.ts";

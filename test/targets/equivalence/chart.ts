@@ -3,7 +3,7 @@
  * reasons.
  */
 
-import type { Deployment } from "../../../src/compiler/model/schema.ts";
+import type { Deployment } from "../../../src/ir/schema.ts";
 import type { Tree } from "./from-kubernetes.ts";
 import type { Difference, Graph } from "./graph.ts";
 import { toOwnClientPort } from "./policies.ts";

@@ -1,13 +1,13 @@
 /** Compares a deployment with its own emitted files. */
 
 import { parse, parseAllDocuments, stringify } from "yaml";
-import type { OutputFile } from "../../../src/compiler/emit/artifact.ts";
-import { asDeployed } from "../../../src/compiler/emit/kubernetes/layout.ts";
-import { withQuickStart } from "../../../src/compiler/emit/quick-start.ts";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
-import { isMilvus, shareNetwork } from "../../../src/compiler/model/queries.ts";
-import { nameSettingsOf } from "../../../src/compiler/model/service-names.ts";
-import { dataPathOf } from "../../../src/compiler/model/target-settings.ts";
+import type { OutputFile } from "../../../src/compiler/artifact.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
+import { isMilvus, shareNetwork } from "../../../src/ir/queries.ts";
+import { nameSettingsOf } from "../../../src/ir/service-names.ts";
+import { dataPathOf } from "../../../src/ir/target-settings.ts";
+import { asDeployed } from "../../../targets/shared/kubernetes/layout.ts";
+import { withQuickStart } from "../../../targets/shared/quick-start.ts";
 import { withExtended } from "../../support/compose-project.ts";
 import { readCompose } from "./from-compose.ts";
 import { graphOf, withoutAliases } from "./from-ir.ts";

@@ -1,16 +1,6 @@
 /** The IR as a graph, which each format must reproduce. */
-import {
-  isMilvus,
-  portsOf,
-  publishedEndpoint,
-  shareNetwork,
-} from "../../../src/compiler/model/queries.ts";
-import type {
-  Component,
-  Deployment,
-  Template,
-  TemplatePart,
-} from "../../../src/compiler/model/schema.ts";
+import { isMilvus, portsOf, publishedEndpoint, shareNetwork } from "../../../src/ir/queries.ts";
+import type { Component, Deployment, Template, TemplatePart } from "../../../src/ir/schema.ts";
 import {
   type Amounts,
   collapsed,

@@ -1,6 +1,6 @@
 /** Reads Kubernetes objects, emitted or rendered by a chart, as the cluster and Milvus do. */
 import { parse as parseYaml } from "yaml";
-import { parseBytes, parseCpu } from "../../../src/compiler/model/quantity.ts";
+import { parseBytes, parseCpu } from "../../../src/ir/quantity.ts";
 import {
   type Amounts,
   collapsed,

@@ -1,7 +1,7 @@
 /** The table of chart keys: queries answer like the chart. */
 import { describe, expect, test } from "vitest";
-import { chartFor, chartNamed, isKnownChart } from "../../../src/compiler/catalog/charts/index.ts";
-import { compareVersions, lines } from "../../../src/compiler/catalog/version.ts";
+import { chartFor, chartNamed, isKnownChart } from "../../../src/catalog/charts/index.ts";
+import { compareVersions, lines } from "../../../src/catalog/version.ts";
 
 describe("the chart of a Milvus version", () => {
   test("is in the table", () => {

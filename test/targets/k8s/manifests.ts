@@ -4,11 +4,11 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { once } from "../../../src/base/text/once.ts";
-import type { OutputFile } from "../../../src/compiler/emit/artifact.ts";
-import { produce } from "../../../src/compiler/emit/produce.ts";
-import type { Form } from "../../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { OutputFile } from "../../../src/compiler/artifact.ts";
+import type { Form } from "../../../src/compiler/target.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { k8s } from "../../../targets/k8s/target.ts";
+import { produce } from "../../../targets/shared/produce.ts";
 import { compileProgram, errorsOf } from "../../generator/compiled.ts";
 import { compileFixture } from "../../support/fixture.ts";
 

@@ -1,6 +1,6 @@
 /** The output beside other applications in one namespace. */
 import { expect, test } from "vitest";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { errorsOf } from "../../generator/compiled.ts";
 import { compileText } from "../../support/compile.ts";
 import { clusterWith, emit, find, manifests, parse, resolveText, streamOf } from "./manifests.ts";

@@ -1,5 +1,5 @@
 /** Production programs for linters: those of the fixtures, and others. */
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { fixtureDeployments, resolveText } from "./manifests.ts";
 
 const programs: readonly (readonly [string, string])[] = [

@@ -2,14 +2,14 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import {
   accessRole,
   onKubernetes,
   publishedEndpoint,
   shareNetwork,
-} from "../../../src/compiler/model/queries.ts";
-import type { Component, Deployment, Endpoint } from "../../../src/compiler/model/schema.ts";
+} from "../../../src/ir/queries.ts";
+import type { Component, Deployment, Endpoint } from "../../../src/ir/schema.ts";
 import { resolved } from "../../generator/deployment.ts";
 import { runs } from "../../generator/runs.ts";
 import { find, fixtureDeployments, isSupported, manifests, resolveText } from "./manifests.ts";

@@ -1,10 +1,10 @@
 /** Processes receive values exactly as they were written. */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
-import { literal, renderTexts } from "../../../src/compiler/emit/kubernetes/text.ts";
-import type { Component, Template, TemplatePart } from "../../../src/compiler/model/schema.ts";
+import type { Component, Template, TemplatePart } from "../../../src/ir/schema.ts";
 import { partRenderer } from "../../../targets/k8s/names.ts";
+import { layOut } from "../../../targets/shared/kubernetes/layout.ts";
+import { literal, renderTexts } from "../../../targets/shared/kubernetes/text.ts";
 import { runs } from "../../generator/runs.ts";
 import { resolveText } from "./manifests.ts";
 

@@ -1,8 +1,8 @@
 /** Edits of programs, and what they change in the output. */
 
 import { uniqueBy } from "../../../src/base/text/lists.ts";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
-import { leavesIn } from "../../../src/compiler/emit/own-values/leaves.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
+import { leavesIn } from "../../../targets/shared/own-values/leaves.ts";
 import { compileWith, isAccepted, isSupported } from "../../generator/compiled.ts";
 import { after, before } from "../vocabulary/forms.ts";
 import { files } from "../vocabulary/samples.ts";

@@ -1,10 +1,10 @@
 /** After an import, each edit of a statement changes the output, or is an error. An oracle also renders the chart. */
 import { expect, test } from "vitest";
-import { chartNamed } from "../../../src/compiler/catalog/charts/index.ts";
-import { emittedFor } from "../../../src/compiler/emit/emitted.ts";
-import { valueEntries } from "../../../src/compiler/model/value-keys.ts";
+import { chartNamed } from "../../../src/catalog/charts/index.ts";
+import { valueEntries } from "../../../src/ir/value-keys.ts";
 import { helm } from "../../../targets/helm/target.ts";
 import { operator } from "../../../targets/operator/target.ts";
+import { emittedFor } from "../../../targets/shared/emitted.ts";
 import { outcomesOfEdits, releases, resource } from "./imported.ts";
 
 const chart = chartNamed("5.0.19");

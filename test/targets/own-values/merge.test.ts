@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { inlineValues } from "../../../src/compiler/model/value-keys.ts";
 import { build } from "../../../src/index.ts";
+import { inlineValues } from "../../../src/ir/value-keys.ts";
 import { described } from "../../support/compile.ts";
 import { withSteps } from "../../support/printed.ts";
 

@@ -1,6 +1,7 @@
 /** The part of a target's output that deploys one component. */
-import { roleFields, slotOf } from "../../../src/compiler/emit/charts/slots.ts";
-import type { Component } from "../../../src/compiler/model/schema.ts";
+
+import type { Component } from "../../../src/ir/schema.ts";
+import { roleFields, slotOf } from "../../../targets/shared/charts/slots.ts";
 import type { Tree } from "../k8s/manifests.ts";
 
 function pick(tree: Tree, keys: string) {

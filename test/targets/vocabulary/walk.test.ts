@@ -4,10 +4,10 @@
  */
 import { expect, test } from "vitest";
 import { once } from "../../../src/base/text/once.ts";
+import { plain } from "../../../src/compiler/artifact.ts";
 import type { Checked } from "../../../src/compiler/compile.ts";
-import { plain } from "../../../src/compiler/emit/artifact.ts";
-import type { Target } from "../../../src/compiler/emit/target.ts";
-import type { Resolved } from "../../../src/compiler/model/origins.ts";
+import type { Target } from "../../../src/compiler/target.ts";
+import type { Resolved } from "../../../src/ir/origins.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, errorsOf } from "../../generator/compiled.ts";
 import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";

@@ -1,7 +1,7 @@
 /** Changes each key of a chart under each condition that a template puts on it, and records what the renders show. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Requirement } from "../../../../src/compiler/catalog/charts/effects.ts";
+import type { Requirement } from "../../../../src/catalog/charts/effects.ts";
 import type { ValueMap } from "../folder.ts";
 import { renderJobs, valueAt } from "./batch.ts";
 import type { Unit } from "./copy.ts";

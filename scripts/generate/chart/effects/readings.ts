@@ -2,7 +2,7 @@
  * Finds the conditions under which a template reads each value. They only say which renders are worth making: whether
  * the value then changes anything is for Helm to show.
  */
-import type { Requirement } from "../../../../src/compiler/catalog/charts/effects.ts";
+import type { Requirement } from "../../../../src/catalog/charts/effects.ts";
 import { parseTemplate, type TemplateNode } from "./syntax.ts";
 import { opaque, resolve, type Scope, type Term } from "./terms.ts";
 

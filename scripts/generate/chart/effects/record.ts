@@ -3,7 +3,7 @@ import {
   fingerprint,
   printRequirement,
   unknownEffect,
-} from "../../../../src/compiler/catalog/charts/effects.ts";
+} from "../../../../src/catalog/charts/effects.ts";
 import { skippedSubcharts } from "../by-hand.ts";
 import { isMap, type ValueMap } from "../folder.ts";
 import { type ChartValues, parsePath } from "../table.ts";

@@ -1,5 +1,5 @@
 /** Makes up values that differ from the defaults of a chart. If Helm fails on one, the next `shape` is tried. */
-import { isMet, type Requirement } from "../../../../src/compiler/catalog/charts/effects.ts";
+import { isMet, type Requirement } from "../../../../src/catalog/charts/effects.ts";
 import { isMap, type ValueMap } from "../folder.ts";
 import { type Assignment, valueAt } from "./batch.ts";
 import type { Reading } from "./readings.ts";

@@ -1,7 +1,7 @@
 /** Renders the workloads of two versions of the chart with the same values, and records which ones differ. */
 import { isDeepStrictEqual } from "node:util";
 import { parseAllDocuments, stringify } from "yaml";
-import { printRequirement } from "../../../../src/compiler/catalog/charts/effects.ts";
+import { printRequirement } from "../../../../src/catalog/charts/effects.ts";
 import { isMap, type ValueMap } from "../folder.ts";
 import { renderJobs, valueAt } from "./batch.ts";
 import type { Unit } from "./copy.ts";

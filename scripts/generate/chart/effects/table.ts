@@ -1,7 +1,7 @@
-/** Reads and prints effects.txt, and turns it into the texts that src/review/changes/chart/table.ts reads. */
-import { compareVersions } from "../../../../src/compiler/catalog/version.ts";
+/** Reads and prints chart-effects.txt, and turns it into the texts that src/review/changes/chart/table.ts reads. */
+import { compareVersions } from "../../../../src/catalog/version.ts";
 
-export const effectsFile = "src/compiler/catalog/charts/effects.txt";
+export const effectsFile = "scripts/data/chart-effects.txt";
 
 type Rows = ReadonlyMap<string, string>;
 

@@ -1,6 +1,6 @@
 /**
  * Says which names look like those of passwords. That is all there is to go by for a field, a flag or a line of a log.
- * For variables and Milvus keys, src/compiler/catalog/public-values.ts decides what may be printed.
+ * For variables and Milvus keys, src/catalog/public-values.ts decides what may be printed.
  */
 import { editDistance } from "../suggest.ts";
 

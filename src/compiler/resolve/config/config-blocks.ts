@@ -2,11 +2,11 @@
 
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import type { Span } from "../../../base/text/source.ts";
+import type { ConfigurationKey } from "../../../catalog/configuration.ts";
+import { isDataKey } from "../../../catalog/data-names.ts";
+import { componentNames } from "../../../catalog/products.ts";
+import type { Component, Configuration, Template } from "../../../ir/schema.ts";
 import type { Bound } from "../../bind/bound.ts";
-import type { ConfigurationKey } from "../../catalog/configuration.ts";
-import { isDataKey } from "../../catalog/data-names.ts";
-import { componentNames } from "../../catalog/products.ts";
-import type { Component, Configuration, Template } from "../../model/schema.ts";
 import { removal } from "../../syntax/remove.ts";
 import type { DeployContext } from "../context.ts";
 

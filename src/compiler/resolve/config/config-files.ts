@@ -4,12 +4,12 @@ import { createReport } from "../../../base/diagnostics/define.ts";
 import { createCollector, invariant, type Result } from "../../../base/diagnostics/diagnostic.ts";
 import { once } from "../../../base/text/once.ts";
 import type { FileKey, FileKeysReader, Load } from "../../../base/text/source.ts";
+import { keysOf } from "../../../catalog/configuration.ts";
+import { lines } from "../../../catalog/version.ts";
 import { argumentOf, type Bound, entriesOf } from "../../bind/bound.ts";
 import { bindCodes } from "../../bind/diagnostics.ts";
 import { reportUnreadable } from "../../bind/load.ts";
 import type { BoundCluster } from "../../bind/program.ts";
-import { keysOf } from "../../catalog/configuration.ts";
-import { lines } from "../../catalog/version.ts";
 
 export type ConfigFileKey = FileKey & Pick<Bound, "parentKeys">;
 

@@ -3,10 +3,14 @@
 import { writeFix } from "../../../base/diagnostics/define.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { type ConfigurationKey, durationForm, type KeyType } from "../../catalog/configuration.ts";
-import { sizeUnitOf } from "../../catalog/keys/sizes.ts";
-import { parseDuration } from "../../model/quantity.ts";
-import type { Scalar } from "../../model/schema.ts";
+import {
+  type ConfigurationKey,
+  durationForm,
+  type KeyType,
+} from "../../../catalog/configuration.ts";
+import { sizeUnitOf } from "../../../catalog/keys/sizes.ts";
+import { parseDuration } from "../../../ir/quantity.ts";
+import type { Scalar } from "../../../ir/schema.ts";
 
 /** Parses `text` as the key's type. Returns undefined if Milvus could not parse it. */
 export function readScalar(key: ConfigurationKey, text: string): Scalar | undefined {

@@ -4,6 +4,21 @@ import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { compareText, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
+import type { ClusterContext, PlannedComponent } from "../../../catalog/catalog.ts";
+import {
+  type ConfigurationKey,
+  durationForm,
+  type ManagedKey,
+  managedKeysOf,
+  normalizeKey,
+  variableFor,
+  variableName,
+} from "../../../catalog/configuration.ts";
+import { harmOfZeroInterval } from "../../../catalog/keys/intervals.ts";
+import { componentNames } from "../../../catalog/products.ts";
+import { hasFeature } from "../../../catalog/version.ts";
+import { isMilvus } from "../../../ir/queries.ts";
+import type { Component, Configuration, Template, Variable } from "../../../ir/schema.ts";
 import {
   argumentOf,
   type Body,
@@ -14,21 +29,6 @@ import {
   productName,
   valuesOf,
 } from "../../bind/bound.ts";
-import type { ClusterContext, PlannedComponent } from "../../catalog/catalog.ts";
-import {
-  type ConfigurationKey,
-  durationForm,
-  type ManagedKey,
-  managedKeysOf,
-  normalizeKey,
-  variableFor,
-  variableName,
-} from "../../catalog/configuration.ts";
-import { harmOfZeroInterval } from "../../catalog/keys/intervals.ts";
-import { componentNames } from "../../catalog/products.ts";
-import { hasFeature } from "../../catalog/version.ts";
-import { isMilvus } from "../../model/queries.ts";
-import type { Component, Configuration, Template, Variable } from "../../model/schema.ts";
 import { removal } from "../../syntax/remove.ts";
 import type { DeployContext } from "../context.ts";
 import { settingFile, settingValue } from "../secrets.ts";

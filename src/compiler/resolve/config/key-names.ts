@@ -5,12 +5,12 @@ import { nearestFix } from "../../../base/diagnostics/define.ts";
 import { resembling, type Suggestion, suggest } from "../../../base/diagnostics/suggest.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { type Span, spanInFile } from "../../../base/text/source.ts";
+import { type ConfigurationKey, findKey, keyNames } from "../../../catalog/configuration.ts";
+import { choosesDataPlace } from "../../../catalog/data-names.ts";
+import { managementKeyFor } from "../../../catalog/keys/renamed.ts";
+import { isAtLeast, lines, mayHaveNewKeys } from "../../../catalog/version.ts";
 import type { Bound } from "../../bind/bound.ts";
-import { describeKeysWith } from "../../bind/dictionary/milvus-keys.ts";
-import { type ConfigurationKey, findKey, keyNames } from "../../catalog/configuration.ts";
-import { choosesDataPlace } from "../../catalog/data-names.ts";
-import { managementKeyFor } from "../../catalog/keys/renamed.ts";
-import { isAtLeast, lines, mayHaveNewKeys } from "../../catalog/version.ts";
+import { describeKeysWith } from "../../bind/milvus-keys.ts";
 import type { DeployContext } from "../context.ts";
 
 /**

@@ -1,19 +1,19 @@
 /** The keys of milvus.yaml that `copies`, `management` and `tuning` stand for, in the cluster's release of Milvus. */
 
 import { type Advice, advising, toWrite } from "../../../base/diagnostics/advice.ts";
-import { type Bound, enabled, entriesOf, hasWord, numberOf } from "../../bind/bound.ts";
-import { findKey, isReadBy } from "../../catalog/configuration.ts";
-import { isTrue } from "../../catalog/keys/values.ts";
-import { firstWithCopies, groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
+import { findKey, isReadBy } from "../../../catalog/configuration.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import { firstWithCopies, groupKeys, milvusDefaultGroup } from "../../../catalog/milvus/groups.ts";
 import {
   firstManagementSwitch,
   isAtLeast,
   lines,
   managementSwitchOf,
-} from "../../catalog/version.ts";
-import { deadlineOf, manual } from "../../model/schedule.ts";
-import type { Scalar } from "../../model/schema.ts";
-import { tunedKeys, tunedStandaloneKeys } from "../../model/tuning.ts";
+} from "../../../catalog/version.ts";
+import { deadlineOf, manual } from "../../../ir/schedule.ts";
+import type { Scalar } from "../../../ir/schema.ts";
+import { tunedKeys, tunedStandaloneKeys } from "../../../ir/tuning.ts";
+import { type Bound, enabled, entriesOf, hasWord, numberOf } from "../../bind/bound.ts";
 import { isWithin } from "../../syntax/find.ts";
 import type { DeployContext } from "../context.ts";
 import type { WrittenKey } from "./config-blocks.ts";

@@ -2,11 +2,11 @@
 
 import { checkFileName } from "../../../../targets/compose/names.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { formatBytes } from "../../../compiler/model/quantity.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { formatBytes } from "../../../ir/quantity.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import { isPodman, isSnap, runsOn } from "../../cluster/docker/info.ts";
 import { forbidsNewPrivileges, isNoNewPrivileges } from "../../cluster/docker/ownership.ts";
 import {

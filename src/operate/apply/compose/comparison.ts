@@ -1,11 +1,11 @@
 /** Compares what the engine has with the files, and sorts each container and network by what happens to it. */
 
-import { roleOf } from "../../../compiler/read/cluster/commands.ts";
-import { type Fields, fieldsOf, isSame, without } from "../../../compiler/read/fields.ts";
-import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
-import { known } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { type Fields, fieldsOf, isSame, without } from "../../../base/fields.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { roleOf } from "../../../view/cluster/commands.ts";
+import { fileOf, type YamlFile } from "../../../view/node.ts";
+import { known } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { followMove, isMilvus } from "../../cluster/docker/containers.ts";
 import { runsOn } from "../../cluster/docker/info.ts";
 import { hasLostFiles } from "../../cluster/docker/origin.ts";

@@ -2,10 +2,10 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import { isWithin, placeOf } from "../../../compiler/read/paths.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { textAt } from "../../../view/node.ts";
+import { isWithin, placeOf } from "../../../view/paths.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,

@@ -1,18 +1,12 @@
 /** Joins Compose's answer, which says whether a service changes, with the containers, which say how. */
 
 import { checksumLabel } from "../../../../targets/compose/names.ts";
-import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { isCheckMount } from "../../../compiler/read/cluster/data-check.ts";
-import {
-  compareValues,
-  type Fields,
-  fieldsOf,
-  isSame,
-  without,
-} from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { compareValues, type Fields, fieldsOf, isSame, without } from "../../../base/fields.ts";
+import { normalizeKey } from "../../../catalog/configuration.ts";
+import { isCheckMount } from "../../../view/cluster/data-check.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import { hostPath } from "../../cluster/docker/containers.ts";
 import type { EngineContainer } from "../../cluster/docker/project.ts";
 import { findOtherAliases } from "../../cluster/docker/running-view.ts";

@@ -1,6 +1,6 @@
 /** Asks Compose what `up` would do to the containers and networks that exist. */
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import type { Workload } from "../../../view/view.ts";
 import { labelOf } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,

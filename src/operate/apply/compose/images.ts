@@ -1,7 +1,7 @@
 /** Pulls the images that the engine lacks. An image that it has needs no registry. */
-import { get, textAt } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { get, textAt } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Refusal } from "../installer.ts";

@@ -3,7 +3,7 @@
  * a mark, because a new label would restart the others. The proof is the name, with settings that milvusc emits.
  */
 
-import type { View } from "../../../compiler/read/view.ts";
+import type { View } from "../../../view/view.ts";
 import { isEmittedName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
 import { type EngineContainer, isActive } from "../../cluster/docker/project.ts";
 import { identityOf } from "../../cluster/system.ts";

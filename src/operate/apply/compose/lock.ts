@@ -1,4 +1,4 @@
-/** Takes the container that src/compiler/emit/scripts/docker/lock.sh describes. */
+/** Takes the container that targets/shared/scripts/docker/lock.sh describes. */
 
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { type Inspected, projectLabel, readImages } from "../../cluster/docker/objects.ts";

@@ -3,11 +3,11 @@
  * such a release has created.
  */
 
+import { type Fields, fieldsOf, isSame, without } from "../../../base/fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { type Fields, fieldsOf, isSame, without } from "../../../compiler/read/fields.ts";
-import { get } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { get } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { type Network, projectLabel } from "../../cluster/docker/objects.ts";
 import type { EngineContainer, Inventory } from "../../cluster/docker/project.ts";
 

@@ -1,10 +1,10 @@
 /** Turns the comparison of a Compose project into the lines, refusals and steps of a plan. */
 
 import { renderNotice } from "../../../base/diagnostics/notice.ts";
+import { fieldsOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { toolText } from "../../../base/text/shell.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { currentText } from "../../../view/value.ts";
 import { isMilvus } from "../../cluster/docker/containers.ts";
 import type { Network } from "../../cluster/docker/objects.ts";
 import {

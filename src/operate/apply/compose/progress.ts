@@ -1,7 +1,7 @@
 /** Tells which services are ready, and why the others wait. */
 
 import { listed } from "../../../base/text/lists.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import type { Workload } from "../../../view/view.ts";
 import {
   type Crash,
   conditionOf,

@@ -1,7 +1,7 @@
 /** `quick-start on` in a program from a host with a newer engine. */
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import { minimumVersions } from "../../../compiler/catalog/minimum-versions.ts";
-import { hasQuickStart } from "../../../compiler/model/target-settings.ts";
+import { minimumVersions } from "../../../catalog/minimum-versions.ts";
+import { hasQuickStart } from "../../../ir/target-settings.ts";
 import type { Project } from "../../cluster/docker/project.ts";
 import { isBefore, lacksStartInterval } from "../../cluster/docker/versions.ts";
 import type { Refusal } from "../installer.ts";

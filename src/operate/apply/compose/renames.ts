@@ -1,9 +1,9 @@
 /** Compose takes a renamed service for a new one, and would start it beside its predecessor, on the same disk. */
 
+import { fieldsOf, isSame } from "../../../base/fields.ts";
 import { toolText } from "../../../base/text/shell.ts";
-import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import {
   type EngineContainer,
   type Inventory,

@@ -5,9 +5,9 @@
  */
 
 import { checksumLabel, configName, variableName } from "../../../../targets/compose/names.ts";
-import { type Fields, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { type Fields, fieldsOf, isSame, listOf, without } from "../../../base/fields.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { hasLostContainer } from "../../cluster/docker/lost-containers.ts";
 import { type Network, projectLabel } from "../../cluster/docker/objects.ts";
 import {

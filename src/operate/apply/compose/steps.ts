@@ -1,6 +1,6 @@
 /** The commands that change a Compose project. None of them deletes a volume. */
 
-import { composeUp, finalStopSeconds } from "../../../compiler/emit/steps.ts";
+import { composeUp, finalStopSeconds } from "../../../../targets/shared/steps.ts";
 import type { Network } from "../../cluster/docker/objects.ts";
 import {
   composeWords,

@@ -1,9 +1,10 @@
 /** Compares the volumes of the files with those of the engine. Docker never changes a volume that exists. */
-import { backingOf } from "../../../compiler/model/volume-options.ts";
-import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Disk, View } from "../../../compiler/read/view.ts";
+
+import { type Fields, fieldsOf, isSame } from "../../../base/fields.ts";
+import { backingOf } from "../../../ir/volume-options.ts";
 import { declarationsOf } from "../../../review/changes/kinds/compose-volumes.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Disk, View } from "../../../view/view.ts";
 import { hostPath } from "../../cluster/docker/containers.ts";
 import { projectLabel, type Volume } from "../../cluster/docker/objects.ts";
 import type { Inventory, Project } from "../../cluster/docker/project.ts";

@@ -1,9 +1,9 @@
 /** Hands Compose the files that `up` will read, before the emitted one is on the disk. */
 import * as z from "zod/mini";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { fileOf, type YamlFile } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
 import { composeWords, type Project, profileOptions } from "../../cluster/docker/project.ts";
 import { type Command, Failure } from "../../cluster/tools.ts";
 

@@ -1,5 +1,5 @@
 /** Says after a run who can connect to Milvus. */
-import { admissionAdvice, clientsText, loginText } from "../../../compiler/emit/reach/lines.ts";
+import { admissionAdvice, clientsText, loginText } from "../../../../targets/shared/reach/lines.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import type { Plan } from "../plan.ts";
 import type { Session } from "./session.ts";

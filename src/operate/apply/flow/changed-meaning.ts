@@ -1,6 +1,5 @@
 /** Stops `apply` if a new default would change the installed cluster. This also works without the earlier files. */
 
-import type { View } from "../../../compiler/read/view.ts";
 import { sideOf, sourcesOf } from "../../../review/changes/files/snapshot.ts";
 import {
   changedMeaningError,
@@ -11,6 +10,7 @@ import {
   hasOlderDefaults,
   lastChangeOfMeaning,
 } from "../../../review/changes/migrations/releases.ts";
+import type { View } from "../../../view/view.ts";
 import { refusalCodeOf } from "../codes/index.ts";
 import type { Installed } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";

@@ -1,6 +1,6 @@
 /** Runs the checks of `milvusc doctor` on the cluster that a run has opened. */
 
-import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { fileOf, isSameFolder } from "../../../review/guard/destinations.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
 import type { Selection } from "../../cluster/advice.ts";

@@ -9,13 +9,13 @@ import {
   type Notice,
   uniqueNotices,
 } from "../../../base/diagnostics/notice.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { type Snapshot, sideOf } from "../../../review/changes/files/snapshot.ts";
 import { warnOfOtherRelease } from "../../../review/changes/other-release.ts";
 import { concernsData } from "../../../review/guard/data-warnings.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
+import { isSameResolved } from "../../../view/value.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
 import type { Plan } from "../plan.ts";
 import type { Summary } from "../record/format.ts";

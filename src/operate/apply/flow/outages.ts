@@ -2,13 +2,13 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { counted } from "../../../base/text/lists.ts";
-import type { View } from "../../../compiler/read/view.ts";
 import { worstFirst, worstRank } from "../../../review/changes/compare.ts";
 import { noteOf, titles } from "../../../review/changes/headings.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { setsCopies } from "../../../review/changes/kinds/groups.ts";
 import { copiesOf } from "../../../review/changes/room.ts";
 import { topic } from "../../../review/changes/subject.ts";
+import type { View } from "../../../view/view.ts";
 import { outageRefusals } from "../codes/outages.ts";
 import type { Findings, Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";

@@ -1,10 +1,10 @@
 /** Reads the record beside the data for each plan, and says when a run writes it. record/README.md explains it. */
 
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { isSame } from "../../../base/fields.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
+import { currentText } from "../../../view/value.ts";
 import { Failure } from "../../cluster/tools.ts";
 import {
   type Destruction,

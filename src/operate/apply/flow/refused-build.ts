@@ -1,6 +1,6 @@
 /** Words the refusal of a build as one of `apply`. `milvusc build` prints the same findings at length. */
 
-import { editedReason } from "../../../compiler/emit/stamp.ts";
+import { editedReason } from "../../../../targets/shared/stamp.ts";
 import { isUnaccepted } from "../../../review/changes/kind.ts";
 import { type FileState, isFromNewerRelease } from "../../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../../review/guard/folder-plan.ts";

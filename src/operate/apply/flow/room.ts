@@ -1,12 +1,12 @@
 /** Ranks an edit by the room that it leaves for what is loaded now. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { idleBytes } from "../../../compiler/catalog/sizing/load.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { idleBytes } from "../../../catalog/sizing/load.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import { noteOf, titles } from "../../../review/changes/headings.ts";
 import { copiesOf, roomOfCopy } from "../../../review/changes/room.ts";
 import { withRoomEffects } from "../../../review/changes/room-effects.ts";
+import type { View } from "../../../view/view.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { type Plan, withFindings } from "../plan.ts";
 import type { Session } from "./session.ts";

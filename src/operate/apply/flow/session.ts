@@ -2,7 +2,7 @@
 
 import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
-import type { Allowance } from "../../../compiler/model/schema.ts";
+import type { Allowance } from "../../../ir/schema.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
 import { withSelection } from "../../cluster/advice.ts";

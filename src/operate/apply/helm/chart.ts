@@ -1,9 +1,9 @@
 /** Finds the chart, and asks Helm what an upgrade with the new values would render. */
 import * as z from "zod/mini";
 import { chartFile } from "../../../../targets/helm/header.ts";
+import type { Installation } from "../../../../targets/shared/charts/installation.ts";
 import type { Ended } from "../../../base/host/machine.ts";
-import { chartName, chartRepository } from "../../../compiler/catalog/charts/index.ts";
-import type { Installation } from "../../../compiler/emit/charts/installation.ts";
+import { chartName, chartRepository } from "../../../catalog/charts/index.ts";
 import type { Built } from "../../cluster/built.ts";
 import { values as anyValues, isPending } from "../../cluster/helm/history.ts";
 import { type FoundRelease, parseManifest, selectUnannotated } from "../../cluster/helm/release.ts";

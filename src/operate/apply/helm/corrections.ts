@@ -1,6 +1,6 @@
 /** The steps around `helm upgrade` for the fields that Helm alone would get wrong. */
-import { compareValues, fieldsOf, without } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { compareValues, fieldsOf, without } from "../../../base/fields.ts";
+import type { View } from "../../../view/view.ts";
 import { isDeploymentOf } from "../../cluster/helm/held-replicas.ts";
 import { holdOption } from "../../cluster/helm/held-values.ts";
 import type { Release } from "../../cluster/helm/release.ts";

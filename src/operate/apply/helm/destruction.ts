@@ -1,6 +1,6 @@
 /** Plans `destroy` for a Helm release and the objects beside it. It goes by the release, not by the files. */
 
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import type { Built } from "../../cluster/built.ts";
 import { helmCommand } from "../../cluster/helm/release.ts";

@@ -1,6 +1,6 @@
 /** Compares two renderings of the chart, and words the result for the plan. */
 
-import { changedPaths, fieldsOf, isSame, listOf } from "../../../compiler/read/fields.ts";
+import { changedPaths, fieldsOf, isSame, listOf } from "../../../base/fields.ts";
 import { type Change, listTouched } from "../../../review/changes/kind.ts";
 import {
   findSame,

@@ -1,7 +1,7 @@
 /** Asks the API server about a chart's objects: what was changed outside Helm, and what it would reject. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import { fieldsOf, isSame, without } from "../../../compiler/read/fields.ts";
+import { fieldsOf, isSame, without } from "../../../base/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { type DryRun, dryRunApply, withoutBookkeeping } from "../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";

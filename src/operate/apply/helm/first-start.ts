@@ -4,7 +4,7 @@
  * instead start Milvus without its metadata. So it takes evidence that no client can have written anything.
  */
 
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import type { Release } from "../../cluster/helm/release.ts";
 import { milvusIn } from "../../cluster/kubernetes/namespace.ts";
 import {

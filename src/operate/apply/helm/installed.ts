@@ -1,8 +1,8 @@
 /** Reads the release with its live objects, and decides whether it is ours to change. */
 
+import type { Installation } from "../../../../targets/shared/charts/installation.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import type { Installation } from "../../../compiler/emit/charts/installation.ts";
-import type { YamlFile } from "../../../compiler/read/node.ts";
+import type { YamlFile } from "../../../view/node.ts";
 import { hasMilvusChart, isPending } from "../../cluster/helm/history.ts";
 import {
   type FoundRelease,

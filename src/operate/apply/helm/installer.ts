@@ -1,7 +1,7 @@
 /** Installs the chart with `helm upgrade --install`, and the objects beside it. */
 
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
-import type { Installation } from "../../../compiler/emit/charts/installation.ts";
+import type { Installation } from "../../../../targets/shared/charts/installation.ts";
 import type { Built } from "../../cluster/built.ts";
 import { readManifest, readReleaseOrHistory } from "../../cluster/helm/release.ts";
 import { type Namespace, nameChartObjects } from "../../cluster/kubernetes/namespace.ts";

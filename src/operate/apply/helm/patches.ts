@@ -1,8 +1,8 @@
 /** Plans the fields that the chart has no value for: the patches that a Deployment lacks, and those that must go. */
 
 import { chartSeconds, type Patch } from "../../../../targets/helm/header.ts";
-import { drainFields, graceFields } from "../../../compiler/model/chart-patches.ts";
-import { compareValues, type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
+import { compareValues, type Fields, fieldsOf } from "../../../base/fields.ts";
+import { drainFields, graceFields } from "../../../ir/chart-patches.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { Grace } from "../../../review/changes/stop-times.ts";
 import { findSame, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";

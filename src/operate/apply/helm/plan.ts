@@ -7,10 +7,10 @@ import {
   type SetUpValue,
   setUpValues,
 } from "../../../../targets/helm/header.ts";
+import { type Installation, subchartName } from "../../../../targets/shared/charts/installation.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import { type Installation, subchartName } from "../../../compiler/emit/charts/installation.ts";
-import { isWithin } from "../../../compiler/model/value-keys.ts";
-import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, isSame } from "../../../base/fields.ts";
+import { isWithin } from "../../../ir/value-keys.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { isOnlyAbout, titlesOf } from "../../../review/changes/subject.ts";
 import type { Built } from "../../cluster/built.ts";

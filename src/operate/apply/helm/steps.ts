@@ -1,8 +1,8 @@
 /** Puts the commands of install-milvus.txt in order with the other steps that a release needs. */
 import { type SetUpValue, upgradeCommand } from "../../../../targets/helm/header.ts";
 import { withRepeatedLogin } from "../../../../targets/helm/stores.ts";
-import type { Installation } from "../../../compiler/emit/charts/installation.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import type { Installation } from "../../../../targets/shared/charts/installation.ts";
+import type { View } from "../../../view/view.ts";
 import { isPending } from "../../cluster/helm/history.ts";
 import type { Release } from "../../cluster/helm/release.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";

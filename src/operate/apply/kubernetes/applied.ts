@@ -1,10 +1,10 @@
 /** Plans what `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import type { YamlFile } from "../../../compiler/read/node.ts";
 import { type Change, listTouched } from "../../../review/changes/kind.ts";
+import type { YamlFile } from "../../../view/node.ts";
 import { type DryRun, dryRunApply } from "../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {

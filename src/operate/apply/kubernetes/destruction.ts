@@ -1,7 +1,7 @@
 /** Plans `destroy` for the objects that `kubectl apply` has installed. It goes by the cluster, not by the files. */
 
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
+import type { View } from "../../../view/view.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { isWorkload, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Destruction, OwnData, Refusal } from "../installer.ts";

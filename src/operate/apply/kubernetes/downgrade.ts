@@ -1,11 +1,11 @@
 /** Refuses an older Milvus than the one that runs in a namespace. */
 
 import * as z from "zod/mini";
-import { isAtLeast } from "../../../compiler/catalog/version.ts";
-import { versionOf } from "../../../compiler/read/cluster/cluster.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
-import { known, resolvedOf } from "../../../compiler/read/value.ts";
+import { fieldsOf } from "../../../base/fields.ts";
+import { isAtLeast } from "../../../catalog/version.ts";
 import { versionOf as versionOfView } from "../../../review/changes/kinds/versions.ts";
+import { versionOf } from "../../../view/cluster/cluster.ts";
+import { known, resolvedOf } from "../../../view/value.ts";
 import type { Built } from "../../cluster/built.ts";
 import { milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { conditionOf, isObserved, type KubeObject } from "../../cluster/kubernetes/objects.ts";

@@ -1,7 +1,7 @@
 /** Applies the files next to the Helm values, or next to the operator's resource. */
 
-import { applyFile } from "../../../compiler/emit/steps.ts";
-import { startScriptFile } from "../../../compiler/model/start-script.ts";
+import { applyFile } from "../../../../targets/shared/steps.ts";
+import { startScriptFile } from "../../../ir/start-script.ts";
 import type { Built } from "../../cluster/built.ts";
 import { findSame, type KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { commandStep, type Step } from "../steps/step.ts";

@@ -1,10 +1,10 @@
 /** Turns the live objects into the files that they would have come from, so that `changes/` can rank the plan. */
 
 import * as z from "zod/mini";
-import { fieldsOf, without } from "../../../compiler/read/fields.ts";
-import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { reader } from "../../../review/readers/k8s/reader.ts";
+import { fieldsOf, without } from "../../../base/fields.ts";
+import { fileOf, type YamlFile } from "../../../view/node.ts";
+import { reader } from "../../../view/readers/k8s/reader.ts";
+import type { View } from "../../../view/view.ts";
 import { type DryRun, withoutBookkeeping } from "../../cluster/kubernetes/dry-run.ts";
 import { instanceLabel, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {

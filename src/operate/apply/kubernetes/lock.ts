@@ -1,4 +1,4 @@
-/** Takes the ConfigMap that src/compiler/emit/scripts/kubernetes/lock.sh describes. */
+/** Takes the ConfigMap that targets/shared/scripts/kubernetes/lock.sh describes. */
 
 import { contentHash } from "../../../base/text/hash.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";

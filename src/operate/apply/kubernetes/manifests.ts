@@ -1,8 +1,8 @@
 /** Installs plain manifests with `kubectl apply -k`. */
 
+import { applyFolder } from "../../../../targets/shared/steps.ts";
 import type { Files } from "../../../base/host/host.ts";
-import { applyFolder } from "../../../compiler/emit/steps.ts";
-import { fileOf } from "../../../compiler/read/node.ts";
+import { fileOf } from "../../../view/node.ts";
 import type { Built } from "../../cluster/built.ts";
 import { milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { isWorkload, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";

@@ -1,6 +1,6 @@
 /** Says how far the Milvus operator has got with a resource. */
 
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   conditionOf,

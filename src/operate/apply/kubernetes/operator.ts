@@ -1,7 +1,7 @@
 /** Installs the resource of the Milvus operator, and the objects beside it. */
 
+import { applyFile } from "../../../../targets/shared/steps.ts";
 import type { Files } from "../../../base/host/host.ts";
-import { applyFile } from "../../../compiler/emit/steps.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { findSame, type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";

@@ -1,17 +1,17 @@
 /** What keeps `apply` from changing a namespace, whichever installer it uses. */
 
-import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { listed } from "../../../base/text/lists.ts";
-import { layOut } from "../../../compiler/emit/kubernetes/layout.ts";
+import { layOut } from "../../../../targets/shared/kubernetes/layout.ts";
 import {
   listFirstSteps,
   listRequiredObjects,
-} from "../../../compiler/emit/kubernetes/requirements.ts";
-import { withoutGivenLogins } from "../../../compiler/emit/own-values/passwords.ts";
-import { printSteps } from "../../../compiler/emit/steps.ts";
-import { isSameMark, ownerKey } from "../../../compiler/model/owner-mark.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
-import { listRequiredSecrets, withoutOptional } from "../../../compiler/read/kubernetes/objects.ts";
+} from "../../../../targets/shared/kubernetes/requirements.ts";
+import { withoutGivenLogins } from "../../../../targets/shared/own-values/passwords.ts";
+import { printSteps } from "../../../../targets/shared/steps.ts";
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
+import { fieldsOf } from "../../../base/fields.ts";
+import { listed } from "../../../base/text/lists.ts";
+import { isSameMark, ownerKey } from "../../../ir/owner-mark.ts";
+import { listRequiredSecrets, withoutOptional } from "../../../view/kubernetes/objects.ts";
 import type { Built } from "../../cluster/built.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {

@@ -1,5 +1,5 @@
 /** Makes the steps that change live objects. A function that returns a list makes no step for no objects. */
-import { listOf } from "../../../compiler/read/fields.ts";
+import { listOf } from "../../../base/fields.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { makesPods } from "../steps/kubernetes.ts";

@@ -1,5 +1,5 @@
 /** Tells whether the workloads run as their objects say. It goes by names and owners, never by labels. */
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../base/fields.ts";
 import { identifyContainers, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import {
   conditionOf,

@@ -2,10 +2,10 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { isSameStore } from "../../../compiler/read/compare-stores.ts";
-import type { Store, View } from "../../../compiler/read/view.ts";
 import { shownStore } from "../../../review/changes/stores.ts";
-import { reader as operatorReader } from "../../../review/readers/operator/reader.ts";
+import { isSameStore } from "../../../view/compare-stores.ts";
+import { reader as operatorReader } from "../../../view/readers/operator/reader.ts";
+import type { Store, View } from "../../../view/view.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";

@@ -2,8 +2,9 @@
  * Members of MinIO accept each other only with the same credentials. A StatefulSet would bring new ones to one member
  * after the other, and Milvus would be down for all that time.
  */
-import { minioLoginVariables } from "../../../compiler/catalog/stores/minio-peers.ts";
-import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+
+import { fieldsOf, isSame } from "../../../base/fields.ts";
+import { minioLoginVariables } from "../../../catalog/stores/minio-peers.ts";
 import { minioIn } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { findTemplate, parsePodSpec } from "./checks/pods.ts";

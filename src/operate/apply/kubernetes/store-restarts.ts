@@ -1,13 +1,13 @@
 /** Ranks the rolling restart of a store by the members that are ready now, and lets it pause after each member. */
 
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
-import { restartPause, spareMembers } from "../../../compiler/survival/members.ts";
+import { restartPause, spareMembers } from "../../../catalog/stores/spare-members.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import { type Change, ranks } from "../../../review/changes/kind.ts";
 import { quoteSubjects } from "../../../review/changes/sentences.ts";
 import { isOnlyAbout } from "../../../review/changes/subject.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import type { Plan } from "../plan.ts";

@@ -1,6 +1,7 @@
 /** Says how one live object changes, from the server's answer, and which step it needs besides `kubectl apply`. */
-import { ownerKey } from "../../../compiler/model/owner-mark.ts";
-import { changedPaths, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
+
+import { changedPaths, fieldsOf, isSame, listOf, without } from "../../../base/fields.ts";
+import { ownerKey } from "../../../ir/owner-mark.ts";
 import { type DryRun, withoutBookkeeping } from "../../cluster/kubernetes/dry-run.ts";
 import {
   findSame,

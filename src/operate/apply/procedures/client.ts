@@ -1,7 +1,7 @@
 /** Connects to Milvus through the curl of its own container. Unlike the doctor, it waits for a busy host. */
 
-import { clientPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { clientPort, restPort } from "../../../catalog/milvus/roles.ts";
+import type { View } from "../../../view/view.ts";
 import { databasesIn } from "../../cluster/inside/etcd-keys.ts";
 import type { Exec } from "../../cluster/inside/fetch.ts";
 import { isLoginRejected, type Result, type Send, senderFor } from "../../cluster/inside/rest.ts";

@@ -1,7 +1,7 @@
 /** `apply --rollback` and `apply --delete-copy`: the two uses of a copy. */
 
 import { listed } from "../../../base/text/lists.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import type { View } from "../../../view/view.ts";
 import { externalStores } from "../../scripts/upgrade/notes.ts";
 import type { Refusal } from "../installer.ts";
 import {

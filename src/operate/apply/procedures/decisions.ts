@@ -1,7 +1,7 @@
 /** Decides whether `apply` may begin an upgrade, a rollback or a move, or go on with one. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import type { Refusal } from "../installer.ts";
 import { lockRefusal } from "../locks.ts";

@@ -1,6 +1,6 @@
 /** Finds the copies of a Compose project, and reads their states. src/operate/procedures/docker writes them. */
 import * as z from "zod/mini";
-import { findLine } from "../../../compiler/catalog/version.ts";
+import { findLine } from "../../../catalog/version.ts";
 import { isMilvus } from "../../cluster/docker/containers.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { projectLabel } from "../../cluster/docker/objects.ts";

@@ -2,9 +2,9 @@
 
 import * as z from "zod/mini";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { serviceLabel } from "../../../compiler/model/service-names.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { serviceLabel } from "../../../ir/service-names.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { type Inspected, isOneOff, labelOf, projectLabel } from "../../cluster/docker/objects.ts";

@@ -3,9 +3,8 @@
  * migration to another project or platform doesn't see the old one. `apply`'s own comparison decides.
  */
 
-import { editedReason, readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { readEnvFiles } from "../../../compiler/project/env-files.ts";
+import { editedReason, readStamp } from "../../../../targets/shared/stamp.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import {
   baseName,
   type Snapshot,
@@ -13,6 +12,7 @@ import {
   sourcesOf,
 } from "../../../review/changes/files/snapshot.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
+import { readEnvFiles } from "../../../view/project/env-files.ts";
 import type { Built } from "../../cluster/built.ts";
 import { openCluster } from "../../cluster/cluster.ts";
 import { readDeployment } from "../../cluster/deployment.ts";

@@ -1,7 +1,7 @@
 /** Describes the cluster at its installed version, although the cluster file has another one. */
 
-import { known } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { known } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
 import type { InstalledRole } from "./state.ts";
 

@@ -1,11 +1,11 @@
 /** Reads the lock, the records and the spare PVCs of the jobs in src/operate/procedures/kubernetes. */
 
 import * as z from "zod/mini";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { parseBytes } from "../../../compiler/model/quantity.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { parseBytes } from "../../../ir/quantity.ts";
+import type { View } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { Pod } from "../../cluster/kubernetes/kinds.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";

@@ -1,8 +1,8 @@
 /** Reads what a script has asked for, and limits the build to that script's cluster. */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { extendHost, type Host, HostError } from "../../../base/host/host.ts";
 import { pathWord } from "../../../base/text/shell.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { FileState } from "../../../review/guard/file-states.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
 import { parsed } from "../../cluster/output.ts";

@@ -1,8 +1,6 @@
 /** Decides what `apply --move` and move.sh migrate. */
 
-import { isSame } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { isSame } from "../../../base/fields.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { type Comparison, comparisonOf } from "../../../review/changes/pair.ts";
@@ -13,6 +11,8 @@ import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
 import { buildCommand } from "../../../review/changes/shell.ts";
 import { linesOfStep, type Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { listDisks } from "../record/records.ts";

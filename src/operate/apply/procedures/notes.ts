@@ -1,7 +1,7 @@
 /** What the plans of a plain `apply` and of `destroy` say about upgrades and their copies. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Session } from "../flow/session.ts";
 import type { Destruction } from "../installer.ts";

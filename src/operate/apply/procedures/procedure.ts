@@ -1,7 +1,7 @@
 /** Plans the procedure of an option such as `--upgrade copy`, shows it, asks, and runs it. */
 
-import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { findRenames } from "../../../review/changes/renames.ts";
+import { nameInProgram } from "../../../view/groups.ts";
 import { commandOf, type Launch } from "../../scripts/launch.ts";
 import { loadTarget } from "../../scripts/upgrade/plan.ts";
 import type { ProcedureOption } from "../flow/request.ts";

@@ -1,6 +1,6 @@
 /** Opens the reader of a cluster's procedures and copies. */
 
-import type { View } from "../../../compiler/read/view.ts";
+import type { View } from "../../../view/view.ts";
 import type { Session } from "../flow/session.ts";
 import type { Copy, ProcedureReader } from "./state.ts";
 

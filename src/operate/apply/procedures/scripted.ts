@@ -1,7 +1,7 @@
 /** Decides what a step of upgrade.sh or move.sh does. It runs some of the stages of an option of `apply`. */
 
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { compareVersions } from "../../../catalog/version.ts";
+import type { View } from "../../../view/view.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Task } from "../../procedures/job.ts";
 import {

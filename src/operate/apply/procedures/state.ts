@@ -1,10 +1,10 @@
 /** What upgrades and migrations have left in a cluster. `apply` reads it, and only their jobs change it. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { roles } from "../../../compiler/catalog/milvus/roles.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import { roles } from "../../../catalog/milvus/roles.ts";
+import { compareVersions } from "../../../catalog/version.ts";
+import type { View } from "../../../view/view.ts";
 import type { Exec } from "../../cluster/inside/fetch.ts";
 import type { Container, Procedure } from "../../cluster/observations/observations.ts";
 import type { RootPassword } from "../../cluster/root-password.ts";

@@ -3,14 +3,14 @@
 import { masked, warnOfStars } from "../../../base/diagnostics/secrets/hide.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { unifiedDifference } from "../../../base/text/unified-diff.ts";
-import type { RoleName } from "../../../compiler/catalog/lines.ts";
+import type { RoleName } from "../../../catalog/lines.ts";
 import {
   compareVersions,
   isNewerSeries,
   lineName,
   lineNamed,
   lineOf,
-} from "../../../compiler/catalog/version.ts";
+} from "../../../catalog/version.ts";
 import { Sources } from "../../../review/repository/files/sources.ts";
 import {
   loadTarget,

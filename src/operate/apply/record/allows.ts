@@ -1,8 +1,8 @@
 /** Lets an `allow` accept one change. Its run may be repeated until it has ended well. */
 
 import { contentHash } from "../../../base/text/hash.ts";
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import type { Allowance } from "../../../compiler/model/schema.ts";
+import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import type { Allowance } from "../../../ir/schema.ts";
 import { allowanceKey } from "../../../review/changes/allow.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { labelOf } from "../../../review/changes/subject.ts";

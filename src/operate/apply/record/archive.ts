@@ -1,7 +1,7 @@
 /** Defines the archive: the files of all revisions in one compressed text. Later releases must read it: only add. */
 import * as z from "zod/mini";
 import { compress, decompress } from "../../../base/host/compression.ts";
-import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
+import { fileOf, type YamlFile } from "../../../view/node.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { parsed } from "../../cluster/output.ts";

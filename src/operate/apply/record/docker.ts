@@ -4,11 +4,11 @@
  */
 
 import type { Host } from "../../../base/host/host.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { dockerLabelsOf } from "../../../compiler/model/target-settings.ts";
-import { identify } from "../../../compiler/read/cluster/commands.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
-import { known } from "../../../compiler/read/value.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import { dockerLabelsOf } from "../../../ir/target-settings.ts";
+import { identify } from "../../../view/cluster/commands.ts";
+import { isWithin } from "../../../view/paths.ts";
+import { known } from "../../../view/value.ts";
 import { printCommand } from "../../cluster/advice.ts";
 import { containerOf, isMilvus } from "../../cluster/docker/containers.ts";
 import { runsOn } from "../../cluster/docker/info.ts";

@@ -1,7 +1,7 @@
 /** Defines the record that `apply` and `destroy` leave beside the data. Later releases must read it: only add. */
 import * as z from "zod/mini";
 import { isNewerRelease, toolVersion } from "../../../base/version.ts";
-import { storeKinds } from "../../../compiler/read/view.ts";
+import { storeKinds } from "../../../view/view.ts";
 import { parsed } from "../../cluster/output.ts";
 import { type Command, Failure } from "../../cluster/tools.ts";
 

@@ -1,8 +1,8 @@
 /** Answers "what has run on this data?" from the workloads, the real disks, the record and earlier output. */
 
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { isSameFamily } from "../../../compiler/catalog/products.ts";
-import { parseBytes } from "../../../compiler/model/quantity.ts";
+import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import { isSameFamily } from "../../../catalog/products.ts";
+import { parseBytes } from "../../../ir/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import { dataOf } from "../../../review/changes/subject.ts";

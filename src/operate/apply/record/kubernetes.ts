@@ -3,7 +3,7 @@
  * workload names either, and neither Helm nor the operator knows them.
  */
 import * as z from "zod/mini";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
+import { releaseOf } from "../../../catalog/images.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import { hasEnded, selectClaims } from "../../cluster/kubernetes/pods.ts";

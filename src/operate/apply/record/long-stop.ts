@@ -1,13 +1,9 @@
 /** Milvus does not flush when it stops, so its last rows wait in a queue that deletes by age. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import { outlastsStops } from "../../../compiler/catalog/stores/long-stop.ts";
-import {
-  describeLongStop,
-  findBroker,
-  hasRetention,
-} from "../../../compiler/catalog/stores/retention.ts";
-import { dependencyOf } from "../../../compiler/model/queries.ts";
+import { outlastsStops } from "../../../catalog/stores/long-stop.ts";
+import { describeLongStop, findBroker, hasRetention } from "../../../catalog/stores/retention.ts";
+import { dependencyOf } from "../../../ir/queries.ts";
 import type { Built } from "../../cluster/built.ts";
 
 const notice = defineNotices({

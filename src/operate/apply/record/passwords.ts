@@ -1,9 +1,9 @@
 /** What the record keeps of a password: that there is one, and its Secret. Nothing is derived from its value. */
 
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { products } from "../../../compiler/catalog/products.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import { products } from "../../../catalog/products.ts";
+import { currentText } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 
 export const storePasswordKey = "minio.secretAccessKey";
 

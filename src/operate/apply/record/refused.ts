@@ -2,7 +2,7 @@
  * The data check refuses a Milvus of an older line than the one that has used the data. Such a container has never
  * started Milvus, so it says nothing about the data, but its refusal does.
  */
-import { compareVersions, lineName } from "../../../compiler/catalog/version.ts";
+import { compareVersions, lineName } from "../../../catalog/version.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { findDataCheckRefusal } from "../../cluster/crash-log.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
@@ -13,7 +13,7 @@ import { Failure } from "../../cluster/tools.ts";
 import { isReady, listStatuses } from "../kubernetes/checks/pods.ts";
 import type { Evidence, History, RefusedMilvus, Sides } from "./history.ts";
 
-/** The first line of `refuse_older_line` in compiler/emit/data-check/8-verdict.sh. */
+/** The first line of `refuse_older_line` in targets/shared/data-check/8-verdict.sh. */
 const refusal =
   /^data check: Milvus is not started: this is Milvus \S+, but the newer Milvus ([\d.]+) has used/;
 

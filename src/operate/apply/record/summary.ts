@@ -3,15 +3,7 @@
  * So the kinds of `changes/` compare a record as they compare a cluster that runs.
  */
 import { contentHash } from "../../../base/text/hash.ts";
-import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { currentText, known, type Value } from "../../../compiler/read/value.ts";
-import {
-  type Mount,
-  type Setting,
-  type Store,
-  settingOf,
-  type Workload,
-} from "../../../compiler/read/view.ts";
+import { normalizeKey } from "../../../catalog/configuration.ts";
 import { changeKinds, changeOf } from "../../../review/changes/compare.ts";
 import { holdsWhileStopped } from "../../../review/changes/guards.ts";
 import type { Change } from "../../../review/changes/kind.ts";
@@ -24,6 +16,14 @@ import {
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { type ClusterView, comparisonOf } from "../../../review/changes/pair.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
+import { currentText, known, type Value } from "../../../view/value.ts";
+import {
+  type Mount,
+  type Setting,
+  type Store,
+  settingOf,
+  type Workload,
+} from "../../../view/view.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import type { StoreSummary, Summary, WorkloadSummary } from "./format.ts";
 import { summarizePasswords } from "./passwords.ts";

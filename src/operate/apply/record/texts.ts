@@ -1,8 +1,8 @@
 /** What a plan says about a cluster whose Milvus does not run, while its data exists. */
 
+import { isSame } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { lineName } from "../../../compiler/catalog/version.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
+import { lineName } from "../../../catalog/version.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { type Change, isUnaccepted } from "../../../review/changes/kind.ts";
 import { allowancesFor } from "../../../review/changes/report.ts";

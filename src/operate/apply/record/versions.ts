@@ -2,14 +2,14 @@
  * The rule for the version of the data: unless a ready Milvus settles it, the newest version that any source names may
  * have run. `docker compose`, `kubectl` and `helm` bypass the record, so no single source is trusted.
  */
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { currentText, unknown } from "../../../compiler/read/value.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 import { changeOf } from "../../../review/changes/compare.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { pinnedVersion } from "../../../review/changes/kinds/versions.ts";
 import type { Comparison } from "../../../review/changes/pair.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
+import { currentText, unknown } from "../../../view/value.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import type { DataRecord } from "./format.ts";
 import type { Evidence, History, NamedVersion } from "./history.ts";

@@ -1,12 +1,12 @@
 /** Finds the secrets with which a container would not start, or a client not connect. */
 
+import { leastLengths } from "../../../advice/rules/security/short-credentials.ts";
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { findCertificateFault } from "../../../base/host/crypto.ts";
-import { loginIn } from "../../../compiler/model/queries.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
-import { leastLengths } from "../../../compiler/rules/security/short-credentials.ts";
+import { loginIn } from "../../../ir/queries.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 import type { Findings, Refusal } from "../installer.ts";
 import { isPublicPassword } from "../record/passwords.ts";
 import { includesKey, type Lookup, listGeneratedKeys, type Stored, secretKeyOf } from "./store.ts";

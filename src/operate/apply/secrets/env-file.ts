@@ -7,12 +7,12 @@ import {
 } from "../../../../targets/compose/text.ts";
 import { type Host, HostError } from "../../../base/host/host.ts";
 import { followLinks } from "../../../base/host/paths.ts";
+import { patternOf, untrackingCaveat, withPatterns } from "../../../base/text/gitignore.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
-import { envFileOf, isSetIn, valueIn, withValue } from "../../../compiler/project/env-files.ts";
-import { patternOf, untrackingCaveat, withPatterns } from "../../../compiler/project/gitignore.ts";
 import { exposureOf } from "../../../review/guard/secret-files.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
+import { envFileOf, isSetIn, valueIn, withValue } from "../../../view/project/env-files.ts";
 import type { Project } from "../../cluster/docker/project.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Refusal } from "../codes/index.ts";

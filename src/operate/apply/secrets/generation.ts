@@ -1,7 +1,7 @@
 /** Plans the creation of the secrets that the program calls `generated`. Each is created only once. */
 
 import { createPassword } from "../../../base/host/crypto.ts";
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
+import { rootPasswordKey } from "../../../catalog/configuration.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed, Refusal } from "../installer.ts";
 import type { History } from "../record/history.ts";

@@ -1,9 +1,9 @@
 /** The Secrets of a cluster. They have no owner's mark, so neither pruning nor `destroy` takes them. */
 
+import { fieldsOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { siloKeys } from "../../../compiler/catalog/charts/silo.ts";
-import { objectKeys } from "../../../compiler/catalog/charts/traps.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { siloKeys } from "../../../catalog/charts/silo.ts";
+import { objectKeys } from "../../../catalog/charts/traps.ts";
 import type { Built } from "../../cluster/built.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { findSame, type KubeObject } from "../../cluster/kubernetes/objects.ts";

@@ -1,10 +1,10 @@
 /** Finds the values of a lost `.env` in the containers of a Compose project. */
 
 import { nameSecretVariables, required } from "../../../../targets/compose/text.ts";
-import { loginIn, partsOf } from "../../../compiler/model/queries.ts";
-import type { Template } from "../../../compiler/model/schema.ts";
-import { envFileOf, isSetIn } from "../../../compiler/project/env-files.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../base/fields.ts";
+import { loginIn, partsOf } from "../../../ir/queries.ts";
+import type { Template } from "../../../ir/schema.ts";
+import { envFileOf, isSetIn } from "../../../view/project/env-files.ts";
 import { type Inspected, isOneOff, labelOf, projectLabel } from "../../cluster/docker/objects.ts";
 import { type Project, readServices } from "../../cluster/docker/project.ts";
 import type { Refusal } from "../installer.ts";

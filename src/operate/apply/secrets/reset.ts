@@ -2,8 +2,8 @@
 
 import { generationCommands } from "../../../../targets/compose/next-steps.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { settingOf } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import { settingOf } from "../../../view/view.ts";
 import { type Project, printCompose } from "../../cluster/docker/project.ts";
 
 /** Returns the commands that generate these variables. Milvus takes a new password of root only if etcd has none. */

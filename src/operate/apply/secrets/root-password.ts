@@ -1,7 +1,7 @@
 /** Decides whether a run sets the password of root. README.md has the rules. */
 
-import { hasFeature } from "../../../compiler/catalog/version.ts";
-import { resolvedOf, variableNamesOf } from "../../../compiler/read/value.ts";
+import { hasFeature } from "../../../catalog/version.ts";
+import { resolvedOf, variableNamesOf } from "../../../view/value.ts";
 import { findPasswordSetting } from "../../cluster/root-password.ts";
 import { identityOf, servesClients } from "../../cluster/system.ts";
 import { Failure } from "../../cluster/tools.ts";

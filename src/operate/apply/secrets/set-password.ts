@@ -1,9 +1,9 @@
 /** Changes the password of root in the cluster's own Milvus. curl gets each password on its standard input. */
 
-import { environmentName, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { environmentName, rootPasswordKey } from "../../../catalog/configuration.ts";
+import { metricsPort } from "../../../catalog/milvus/roles.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { isLoginRejected, type Result, senderFor } from "../../cluster/inside/rest.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { findPasswordSetting } from "../../cluster/root-password.ts";

@@ -4,11 +4,11 @@ import { nameSecretVariables } from "../../../../targets/compose/text.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import { envFileOf, isSetIn, valueIn } from "../../../compiler/project/env-files.ts";
-import { variableNamesOf } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
 import { listSecretVariables } from "../../../review/guard/secret-files.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
+import { envFileOf, isSetIn, valueIn } from "../../../view/project/env-files.ts";
+import { variableNamesOf } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import {
   type Inventory,
   isActive,

@@ -1,6 +1,6 @@
 /** Defines `SecretStore`: where a platform keeps the values of a program's secrets. */
 
-import type { Deployment, Template } from "../../../compiler/model/schema.ts";
+import type { Deployment, Template } from "../../../ir/schema.ts";
 import type { Refusal } from "../codes/index.ts";
 import type { Step } from "../steps/step.ts";
 

@@ -1,6 +1,6 @@
 /** Keeps a run from replacing the root password that works with one that doesn't, as after editing only `.env`. */
 
-import { environmentName, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
+import { environmentName, rootPasswordKey } from "../../../catalog/configuration.ts";
 import { printCommand } from "../../cluster/advice.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { projectLabel } from "../../cluster/docker/objects.ts";

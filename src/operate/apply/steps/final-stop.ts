@@ -1,5 +1,5 @@
 /** Ends the pods of Milvus that wait for a successor although all of Milvus stops. */
-import { finalStopSeconds } from "../../../compiler/emit/steps.ts";
+import { finalStopSeconds } from "../../../../targets/shared/steps.ts";
 import { milvusIn } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import type { Tools } from "../../cluster/tools.ts";

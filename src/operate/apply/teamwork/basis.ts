@@ -2,8 +2,8 @@
 import * as z from "zod/mini";
 import { contentHash } from "../../../base/text/hash.ts";
 import { toolVersion } from "../../../base/version.ts";
-import type { OutputFile } from "../../../compiler/emit/artifact.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import type { OutputFile } from "../../../compiler/artifact.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import { changedFields, printField } from "../fields.ts";
 import type { SavedRevision } from "../record/format.ts";
 import { printStep } from "../steps/print.ts";

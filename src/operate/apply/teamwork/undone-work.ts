@@ -1,7 +1,7 @@
 /** Finds the changes of other checkouts that a plan would undo. README.md explains how. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { fieldsOf, isSame, type ValueChange } from "../../../compiler/read/fields.ts";
+import { fieldsOf, isSame, type ValueChange } from "../../../base/fields.ts";
 import { listChangedValues } from "../fields.ts";
 import { listClusterFiles, readOwnCheckout } from "../flow/history.ts";
 import { readArchive } from "../flow/revisions.ts";

@@ -2,7 +2,7 @@
 
 import { type PrettyStyle, paint, type Tone } from "../../../base/diagnostics/render/style.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { stableVersion } from "../../../compiler/catalog/version.ts";
+import { stableVersion } from "../../../catalog/version.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { isOnlyAbout } from "../../../review/changes/subject.ts";
 import type { Sign } from "../fields.ts";

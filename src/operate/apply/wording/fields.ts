@@ -1,7 +1,7 @@
 /** Says a changed field of any target in the words of the program, such as `memory: 8Gi -> 4Gi`. */
 
-import { findKey, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { formatBytes, parseBytes } from "../../../compiler/model/quantity.ts";
+import { findKey, rootPasswordKey } from "../../../catalog/configuration.ts";
+import { formatBytes, parseBytes } from "../../../ir/quantity.ts";
 import type { FieldChange } from "../fields.ts";
 
 export interface WordedField extends FieldChange {

@@ -1,5 +1,5 @@
 /**
- * Chooses between Docker and Podman. `choose_engine` in src/compiler/emit/scripts/backup/folder-engine.sh does the
+ * Chooses between Docker and Podman. `choose_engine` in targets/shared/scripts/backup/folder-engine.sh does the
  * same, and test/operate/scripts/backup/engine-choice.test.ts holds both against one table.
  */
 import type { Ended, Machine } from "../../../base/host/machine.ts";

@@ -1,8 +1,8 @@
 /** Converts what `docker container inspect` and `podman container inspect` print. */
 
+import { isSame } from "../../../base/fields.ts";
 import type { Machine } from "../../../base/host/machine.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
+import { isWithin } from "../../../view/paths.ts";
 import type { Container } from "../observations/observations.ts";
 import { timeOf } from "../session.ts";
 import { identityOf } from "../system.ts";

@@ -1,13 +1,13 @@
 /** Finds the engine and the containers of deployments whose files anybody may have written. */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { type Host, UsageError } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
+import { isWithin } from "../../../view/paths.ts";
+import { resolvedOf } from "../../../view/value.ts";
 import {
   ambiguity,
   chooseContext,

@@ -3,10 +3,10 @@
  * every command asks here before it takes them for the cluster's.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Paths } from "../../../base/host/host.ts";
 import type { Machine } from "../../../base/host/machine.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
+import { isWithin } from "../../../view/paths.ts";
 import { containerOf, hostPath, isMilvus, projectOrContainerName } from "./containers.ts";
 import { type Inspected, labelOf } from "./objects.ts";
 import { hasLostFiles, isFromCheckout, listComposeFiles } from "./origin.ts";

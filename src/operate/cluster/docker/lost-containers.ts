@@ -1,8 +1,8 @@
 /** Tells a service whose container was removed from one that is new in the files. */
 
-import { isSameFamily } from "../../../compiler/catalog/products.ts";
-import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { isSameFamily } from "../../../catalog/products.ts";
+import { expandRanges } from "../../../view/cluster/commands.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { Container } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";
 

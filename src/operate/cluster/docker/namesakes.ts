@@ -3,12 +3,12 @@
  * differ if they are in unrelated repositories, or stand side by side in one. So do two clusters of one file.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { Machine } from "../../../base/host/machine.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { settingsNamed } from "../../../compiler/model/target-settings.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { settingsNamed } from "../../../ir/target-settings.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
 import { findTop, hadOtherRepository, readMarks, searchedCommits } from "./marks.ts";
 import { type Inspected, labelOf } from "./objects.ts";

@@ -1,8 +1,8 @@
 /** Decides whether a container was made from a file of milvusc. Its name and settings are the proof. */
 
-import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
-import { componentNames } from "../../../compiler/catalog/products.ts";
-import { containerLabel, serviceLabel } from "../../../compiler/model/service-names.ts";
+import { withoutGroup } from "../../../catalog/milvus/groups.ts";
+import { componentNames } from "../../../catalog/products.ts";
+import { containerLabel, serviceLabel } from "../../../ir/service-names.ts";
 import { identityOf } from "../system.ts";
 import type { EngineContainer } from "./project.ts";
 import { finalName } from "./running-view.ts";

@@ -1,17 +1,17 @@
 /** Defines `Project`: the Compose files of one cluster, and the engine that runs them. */
 
+import { type Fields, fieldsOf } from "../../../base/fields.ts";
 import type { Paths } from "../../../base/host/host.ts";
 import { composeCommand } from "../../../base/text/compose.ts";
 import { compareText } from "../../../base/text/lists.ts";
 import { toolText } from "../../../base/text/shell.ts";
-import { valueIn } from "../../../compiler/project/env-files.ts";
-import { fileOptions } from "../../../compiler/project/names.ts";
-import { chooseProfiles } from "../../../compiler/project/profiles.ts";
-import { applicationAbove } from "../../../compiler/project/search.ts";
-import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { fileOptions } from "../../../catalog/compose-files.ts";
 import { overriddenProjectName } from "../../../review/changes/pair.ts";
+import { applicationAbove } from "../../../review/includers/search.ts";
+import { valueIn } from "../../../view/project/env-files.ts";
+import { chooseProfiles } from "../../../view/project/profiles.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { Built } from "../built.ts";
 import type { Container, Files } from "../observations/observations.ts";
 import { subjectOf } from "../subject.ts";

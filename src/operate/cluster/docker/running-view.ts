@@ -3,14 +3,14 @@
  * field replaced in which a container differs. So both views have the same spelling wherever they mean the same.
  */
 
-import { type Environment, interpolate } from "../../../compiler/project/variables.ts";
-import { isCheckMount } from "../../../compiler/read/cluster/data-check.ts";
-import { fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
-import { fileOf, get, itemsAt } from "../../../compiler/read/node.ts";
-import { normalPath } from "../../../compiler/read/paths.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import type { Given, Mount, View, Workload } from "../../../compiler/read/view.ts";
-import { reader } from "../../../review/readers/compose/reader.ts";
+import { fieldsOf, isSame, listOf, without } from "../../../base/fields.ts";
+import { isCheckMount } from "../../../view/cluster/data-check.ts";
+import { fileOf, get, itemsAt } from "../../../view/node.ts";
+import { normalPath } from "../../../view/paths.ts";
+import { type Environment, interpolate } from "../../../view/project/variables.ts";
+import { reader } from "../../../view/readers/compose/reader.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import type { Given, Mount, View, Workload } from "../../../view/view.ts";
 import { environmentOf } from "../files.ts";
 import type { Container, Observations } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";

@@ -1,6 +1,6 @@
 /** What the versions of Docker, Podman and Compose can do. */
-import { minimumVersions } from "../../../compiler/catalog/minimum-versions.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { minimumVersions } from "../../../catalog/minimum-versions.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 
 /** Returns whether the text has a version, such as `20.10.24+dfsg1`, that is older than `least`. */
 export function isBefore(version: string | undefined, least: string): boolean {

@@ -1,5 +1,5 @@
 /** The Deployments whose count a value holds: see held-values.ts. */
-import { without } from "../../../compiler/read/fields.ts";
+import { without } from "../../../base/fields.ts";
 import type { KubeObject } from "../kubernetes/objects.ts";
 
 /** Returns an object of a release as the chart renders it from the files. */

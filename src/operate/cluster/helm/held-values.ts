@@ -2,7 +2,7 @@
  * When a count becomes a range, Helm removes `replicas`, and the server sets it to 1. Without server-side apply, only a
  * value prevents that. So each upgrade passes the present count, and a mark that the files have `replicas: -1`.
  */
-import { type Fields, fieldsOf, without } from "../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, without } from "../../../base/fields.ts";
 
 /** Its value is the role. The chart ignores it, and held_replicas in release.sh sets it too. */
 const markKey = "replicasHeldFor";

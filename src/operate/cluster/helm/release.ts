@@ -1,7 +1,7 @@
 /** Reads a Helm release: its history, its values and the objects that it has rendered. */
 import * as z from "zod/mini";
-import type { Fields } from "../../../compiler/read/fields.ts";
-import { parseYaml, YamlProblem } from "../../../compiler/read/yaml.ts";
+import type { Fields } from "../../../base/fields.ts";
+import { parseYaml, YamlProblem } from "../../../view/yaml.ts";
 import type { KubeObject } from "../kubernetes/objects.ts";
 import { forbiddenError } from "../kubernetes/reader.ts";
 import { type Command, Failure, failureOf, parseOutput, type Tools } from "../tools.ts";

@@ -1,7 +1,7 @@
 /** Reads the certificate that a Milvus serves. That may no longer be the one in its file or Secret. */
 
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import type { View } from "../../../view/view.ts";
 import { filled, insideCommands } from "../commands.ts";
 import type { Container } from "../observations/observations.ts";
 import { timeOf } from "../session.ts";

@@ -1,7 +1,7 @@
 /** Reads Milvus' keys from etcd, with the etcdctl of its own container. */
 
-import { currentText } from "../../../compiler/read/value.ts";
-import { type Store, settingOf, unreadReasonsOf, type View } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import { type Store, settingOf, unreadReasonsOf, type View } from "../../../view/view.ts";
 import { filled, insideCommands } from "../commands.ts";
 import type { Container } from "../observations/observations.ts";
 import { storeOf } from "../system.ts";

@@ -2,7 +2,7 @@
  * The documented requests of Milvus' REST API, in its two versions. Milvus 2.4 and later have the second. The handlers
  * are in milvus-io/milvus internal/distributed/proxy/httpserver.
  */
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../base/fields.ts";
 import type { Request, Send } from "./rest.ts";
 
 /** As the bodies of requests have it. */

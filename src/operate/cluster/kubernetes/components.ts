@@ -1,6 +1,6 @@
 /** Reads the pods of a cluster for `status` and `logs`. It needs no more than the `view` role of the namespace. */
 
-import type { View } from "../../../compiler/read/view.ts";
+import type { View } from "../../../view/view.ts";
 import {
   type LogCommand,
   type LogOptions,

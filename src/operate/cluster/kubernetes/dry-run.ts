@@ -1,6 +1,7 @@
 /** Asks the API server what `kubectl apply` would store. The answer has its defaults and the work of its webhooks. */
+
+import { without } from "../../../base/fields.ts";
 import type { Ended } from "../../../base/host/machine.ts";
-import { without } from "../../../compiler/read/fields.ts";
 import { type Command, Failure, failureOf, type Tools } from "../tools.ts";
 import { findSame, type KubeObject, lastAppliedKey, titleOf } from "./objects.ts";
 import {

@@ -1,7 +1,7 @@
 /** Finds the context, the namespace and the release of deployments whose files anybody may have written. */
 
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
+import { resolvedOf } from "../../../view/value.ts";
 import { kubernetesCommands } from "../commands.ts";
 import { contextOptions } from "../context.ts";
 import { ambiguity, chooseContext, type FoundDeployment } from "../deployment.ts";

@@ -1,6 +1,6 @@
 /** The labels for the objects that milvusc creates beside a cluster. A policy may require them of each object. */
-import { fieldsOf } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { fieldsOf } from "../../../base/fields.ts";
+import type { View } from "../../../view/view.ts";
 
 /** With these, Services, policies and pruning would take such an object for a part of the cluster. */
 const selectingKey =

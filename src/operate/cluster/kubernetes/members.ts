@@ -1,6 +1,6 @@
 /** Decides which pods of a namespace are part of a cluster. A workload counts as its pod template does. */
 
-import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Files } from "../observations/observations.ts";
 import { identityOf } from "../system.ts";
 import type { Pod } from "./kinds.ts";

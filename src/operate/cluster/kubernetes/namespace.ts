@@ -1,9 +1,9 @@
 /** The namespace of the cluster, in the context that `apply` has named. */
 
 import { fullName } from "../../../../targets/helm/names.ts";
-import { isLikeMinio } from "../../../compiler/catalog/products.ts";
-import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { type Fields, fieldsOf } from "../../../base/fields.ts";
+import { isLikeMinio } from "../../../catalog/products.ts";
+import type { View } from "../../../view/view.ts";
 import { printCommand } from "../advice.ts";
 import { contextOptions } from "../context.ts";
 import { subjectOf } from "../subject.ts";

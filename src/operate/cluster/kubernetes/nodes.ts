@@ -1,5 +1,5 @@
 /** What the doctor and `apply` ask about nodes: which are ready, and which can take a pod or reach a volume. */
-import { topologyKeys } from "../../../compiler/model/target-settings.ts";
+import { topologyKeys } from "../../../ir/target-settings.ts";
 import type { DisruptionBudget, Node, NodeSelector, Pod, Scheduling } from "./kinds.ts";
 
 /** The scheduler notes in a PVC for which node its volume was made. */

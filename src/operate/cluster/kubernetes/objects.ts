@@ -1,6 +1,6 @@
 /** Objects as the API server has them. */
 import * as z from "zod/mini";
-import { type Fields, fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, listOf } from "../../../base/fields.ts";
 import { parsed } from "../output.ts";
 
 const text = z.exactOptional(z.string());

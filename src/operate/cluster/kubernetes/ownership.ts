@@ -1,12 +1,16 @@
 /** Decides whether an object is of this cluster. Labels and annotations get copied, so they alone prove nothing. */
 
-import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
-import { componentNames } from "../../../compiler/catalog/products.ts";
-import { pulsarJobs, pulsarLabels, pulsarSections } from "../../../compiler/emit/charts/slots.ts";
-import { truncateName } from "../../../compiler/emit/kubernetes/objects.ts";
-import { componentLabel as metricLabel } from "../../../compiler/model/monitoring.ts";
-import { isSameMark, markObject, ownerKey } from "../../../compiler/model/owner-mark.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import {
+  pulsarJobs,
+  pulsarLabels,
+  pulsarSections,
+} from "../../../../targets/shared/charts/slots.ts";
+import { truncateName } from "../../../../targets/shared/kubernetes/objects.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
+import { withoutGroup } from "../../../catalog/milvus/groups.ts";
+import { componentNames } from "../../../catalog/products.ts";
+import { componentLabel as metricLabel } from "../../../ir/monitoring.ts";
+import { isSameMark, markObject, ownerKey } from "../../../ir/owner-mark.ts";
 import { type KubeObject, lastAppliedOf } from "./objects.ts";
 
 export const managerLabel = "app.kubernetes.io/managed-by";

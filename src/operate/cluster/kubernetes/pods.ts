@@ -1,8 +1,8 @@
 /** Converts the pods that `kubectl get` prints. */
 
-import { parseQuantity } from "../../../compiler/model/quantity.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { parseQuantity } from "../../../ir/quantity.ts";
+import { textAt } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
 import type { Container } from "../observations/observations.ts";
 import { timeOf } from "../session.ts";
 import { identityOf } from "../system.ts";

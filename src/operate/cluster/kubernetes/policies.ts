@@ -1,11 +1,5 @@
 /** Compares network policies as a whole: a rule that somebody has added lets more traffic through. */
-import {
-  type Fields,
-  fieldsOf,
-  isEmptyValue,
-  isSame,
-  listOf,
-} from "../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, isEmptyValue, isSame, listOf } from "../../../base/fields.ts";
 import type { KubeObject } from "./objects.ts";
 
 type Policy = Pick<KubeObject, "spec">;

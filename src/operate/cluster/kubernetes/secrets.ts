@@ -1,7 +1,7 @@
 /** Reads what pods take from Secrets and ConfigMaps, so that it can be hidden in their logs. */
 
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { kinds } from "./kinds.ts";
 import type { Namespace } from "./namespace.ts";
 import type { KubeObject } from "./objects.ts";

@@ -1,8 +1,8 @@
 /** Finds the Services of Milvus and of its stores, and the pods and the port to which each leads. */
 
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { hostOf } from "../../../compiler/read/cluster/stores.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import { hostOf } from "../../../view/cluster/stores.ts";
+import type { View } from "../../../view/view.ts";
 import type { Container, Route, StoreProbe } from "../observations/observations.ts";
 import { identityOf, isDialled, servesClients } from "../system.ts";
 import type { Pod, Service } from "./kinds.ts";

@@ -1,7 +1,7 @@
 /** The part of the observations that says where pods and volumes are, and where the program wants them. */
 import * as z from "zod/mini";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { topologyOf } from "../../../compiler/survival/topology.ts";
+import { topologyOf } from "../../../advice/survival/topology.ts";
+import type { Deployment } from "../../../ir/schema.ts";
 
 const maybe = z.optional;
 const [text, number, flag] = [z.string(), z.number(), maybe(z.boolean())];

@@ -2,21 +2,15 @@
 import * as z from "zod/mini";
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import { placeholder } from "../../../base/diagnostics/secrets/hide.ts";
-import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { isPublicField, settingAt } from "../../../compiler/catalog/public-values.ts";
-import { passwordKeysIn, userFilePath } from "../../../compiler/model/own-values.ts";
-import { parseQuantity } from "../../../compiler/model/quantity.ts";
-import {
-  flowText,
-  isSamePath,
-  isWithin,
-  type KeyPath,
-  keyText,
-} from "../../../compiler/model/value-keys.ts";
-import { compareValues, fieldsOf, isEmptyValue } from "../../../compiler/read/fields.ts";
-import { get, type YamlNode } from "../../../compiler/read/node.ts";
-import { ownValuesOf } from "../../../compiler/read/own-values.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { compareValues, fieldsOf, isEmptyValue } from "../../../base/fields.ts";
+import { normalizeKey } from "../../../catalog/configuration.ts";
+import { isPublicField, settingAt } from "../../../catalog/public-values.ts";
+import { passwordKeysIn, userFilePath } from "../../../ir/own-values.ts";
+import { parseQuantity } from "../../../ir/quantity.ts";
+import { flowText, isSamePath, isWithin, type KeyPath, keyText } from "../../../ir/value-keys.ts";
+import { get, type YamlNode } from "../../../view/node.ts";
+import { ownValuesOf } from "../../../view/own-values.ts";
+import type { View } from "../../../view/view.ts";
 import { withoutHeldValues } from "../helm/held-values.ts";
 
 const maybeText = z.optional(z.string());

@@ -1,9 +1,9 @@
 /** Finds an application's latest error about Milvus, and what it says about the present. */
 
-import type { ClientErrorKind } from "../../../compiler/catalog/clients/errors.ts";
-import { findClientError, rankOf } from "../../../compiler/catalog/clients/match.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
-import type { Dial } from "../../../compiler/rules/applications/dials.ts";
+import type { Dial } from "../../../advice/rules/applications/dials.ts";
+import type { ClientErrorKind } from "../../../catalog/clients/errors.ts";
+import { findClientError, rankOf } from "../../../catalog/clients/match.ts";
+import type { Workload } from "../../../view/view.ts";
 import { startSeconds } from "../../cluster/condition.ts";
 import type { Container, LogEntry } from "../../cluster/observations/observations.ts";
 import type { System } from "../../cluster/system.ts";

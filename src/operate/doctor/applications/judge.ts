@@ -1,24 +1,24 @@
 /** Decides for each application whether it can use Milvus, by its variables, its networks and its log. */
 
-import { fillMessage } from "../../../base/diagnostics/define.ts";
-import { once } from "../../../base/text/once.ts";
-import { type ClientErrorKind, clientErrors } from "../../../compiler/catalog/clients/errors.ts";
-import { findClientError } from "../../../compiler/catalog/clients/match.ts";
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
-import { get } from "../../../compiler/read/node.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
-import { entranceAt } from "../../../compiler/rules/applications/address.ts";
-import { type Dial, dialsIn } from "../../../compiler/rules/applications/dials.ts";
+import { entranceAt } from "../../../advice/rules/applications/address.ts";
+import { type Dial, dialsIn } from "../../../advice/rules/applications/dials.ts";
 import {
   applicationFaults,
   type Fault,
   faultMessages,
-} from "../../../compiler/rules/applications/faults.ts";
+} from "../../../advice/rules/applications/faults.ts";
 import {
   type Application,
   hostMachine,
   type Milvus,
-} from "../../../compiler/rules/applications/settings.ts";
+} from "../../../advice/rules/applications/settings.ts";
+import { fillMessage } from "../../../base/diagnostics/define.ts";
+import { once } from "../../../base/text/once.ts";
+import { type ClientErrorKind, clientErrors } from "../../../catalog/clients/errors.ts";
+import { findClientError } from "../../../catalog/clients/match.ts";
+import { isOwnHost } from "../../../ir/hosts.ts";
+import { get } from "../../../view/node.ts";
+import type { Workload } from "../../../view/view.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { identityOf, isServing, type System } from "../../cluster/system.ts";
 import { type Diagnosis, failed, type Outcome, passed, unknown } from "../diagnosis.ts";

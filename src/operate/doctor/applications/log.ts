@@ -3,9 +3,9 @@
  * kept as the phrase from our own table, with Milvus' address if the line names it.
  */
 
-import { type ClientMatch, findClientError } from "../../../compiler/catalog/clients/match.ts";
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import type { Dial } from "../../../compiler/rules/applications/dials.ts";
+import type { Dial } from "../../../advice/rules/applications/dials.ts";
+import { type ClientMatch, findClientError } from "../../../catalog/clients/match.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
 import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
 import type { LogEntry } from "../../cluster/observations/observations.ts";
 

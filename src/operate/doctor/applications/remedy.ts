@@ -2,7 +2,7 @@
 
 import { composeCommand } from "../../../base/text/compose.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import { get } from "../../../compiler/read/node.ts";
+import { get } from "../../../view/node.ts";
 import type { System } from "../../cluster/system.ts";
 import { ago } from "../evidence/evidence.ts";
 import { apply, type RemedyStep, tool, toolStep } from "../remedies.ts";

@@ -1,20 +1,20 @@
 /** Describes the running Milvus and an application for the rule that the doctor shares with `check`. */
 
-import { once } from "../../../base/text/once.ts";
-import { clientPort, metricsPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
-import { normalPath } from "../../../compiler/read/paths.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import type { Given, View, Workload } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
-import { loginIn } from "../../../compiler/rules/applications/login.ts";
+import { loginIn } from "../../../advice/rules/applications/login.ts";
 import type {
   Application,
   DockerNetwork,
   Entrance,
   Milvus,
-} from "../../../compiler/rules/applications/settings.ts";
-import { reader } from "../../../review/readers/compose/reader.ts";
+} from "../../../advice/rules/applications/settings.ts";
+import { once } from "../../../base/text/once.ts";
+import { clientPort, metricsPort, restPort } from "../../../catalog/milvus/roles.ts";
+import { isOwnHost } from "../../../ir/hosts.ts";
+import { normalPath } from "../../../view/paths.ts";
+import { reader } from "../../../view/readers/compose/reader.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import type { Given, View, Workload } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { settingIn } from "../../cluster/settings.ts";
 import {

@@ -1,14 +1,14 @@
 /** Chooses what the observations keep of an application: only what tells how it reaches Milvus, and no password. */
 
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
-import { type Dial, dialsIn, tlsSwitchIn } from "../../../compiler/rules/applications/dials.ts";
+import { type Dial, dialsIn, tlsSwitchIn } from "../../../advice/rules/applications/dials.ts";
 import {
   isLoginVariable,
   loginIn,
   mayHaveOtherLogin,
-} from "../../../compiler/rules/applications/login.ts";
-import { proxyVariable } from "../../../compiler/rules/applications/proxy.ts";
-import { hostMachine, type Variables } from "../../../compiler/rules/applications/settings.ts";
+} from "../../../advice/rules/applications/login.ts";
+import { proxyVariable } from "../../../advice/rules/applications/proxy.ts";
+import { hostMachine, type Variables } from "../../../advice/rules/applications/settings.ts";
+import { isOwnHost } from "../../../ir/hosts.ts";
 import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { identityOf } from "../../cluster/system.ts";

@@ -1,6 +1,6 @@
 /** Finds the pods that name Milvus, in its namespace and in those of its clients, and reads their logs. */
 
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { kubernetesCommands } from "../../cluster/commands.ts";
 import {
   type ContainerSpec,

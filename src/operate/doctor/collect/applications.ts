@@ -1,6 +1,6 @@
 /** Finds the applications of a Milvus on Docker or Podman, and reads their logs. It runs nothing in them. */
 
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
 import { engineCommands } from "../../cluster/commands.ts";
 import { readToEnd, timeOfLine } from "../../cluster/docker/damaged-log.ts";
 import { type Inspected, isOneOff, labelOf } from "../../cluster/docker/objects.ts";

@@ -1,10 +1,10 @@
 /** Collects observations of one deployment on Docker or Podman. */
 
 import { compareText } from "../../../base/text/lists.ts";
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import { textAt } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { engineCommands } from "../../cluster/commands.ts";
 import { killedCode } from "../../cluster/condition.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";

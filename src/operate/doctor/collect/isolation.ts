@@ -2,7 +2,7 @@
 
 import type { Ended } from "../../../base/host/machine.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { metricsPort } from "../../../catalog/milvus/roles.ts";
 import { filled, insideCommands } from "../../cluster/commands.ts";
 import type { Exec } from "../../cluster/inside/fetch.ts";
 import type { Pod } from "../../cluster/kubernetes/kinds.ts";

@@ -1,8 +1,8 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 
 import type * as z from "zod/mini";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { kubernetesCommands } from "../../cluster/commands.ts";
 import type { Exec } from "../../cluster/inside/fetch.ts";
 import {

@@ -1,8 +1,8 @@
 /** What only the engine's own machine can tell: its folders, its disks, and whether a published port answers. */
 
-import { placeOf } from "../../../compiler/read/paths.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { placeOf } from "../../../view/paths.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { followMove } from "../../cluster/docker/containers.ts";
 import type { Inspected } from "../../cluster/docker/objects.ts";
 import { hasLostFiles } from "../../cluster/docker/origin.ts";

@@ -1,6 +1,6 @@
 /** Which logs are read, and which first. Logs take most of the doctor's time, and only explain faults. */
 
-import { collectors } from "../../../compiler/model/data-check.ts";
+import { collectors } from "../../../ir/data-check.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { limits } from "../../cluster/session.ts";
 import { identityOf, type System } from "../../cluster/system.ts";

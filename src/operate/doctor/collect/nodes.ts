@@ -1,6 +1,6 @@
 /** Converts the nodes and the PersistentVolumes that `kubectl get` prints. */
 
-import { topologyKeys } from "../../../compiler/model/target-settings.ts";
+import { topologyKeys } from "../../../ir/target-settings.ts";
 import { kubernetesCommands } from "../../cluster/commands.ts";
 import { kinds, type Node, type Pod, type Volume } from "../../cluster/kubernetes/kinds.ts";
 import {

@@ -1,6 +1,6 @@
 /** Compares the network policies of the files with those of the namespace. */
-import { fieldsOf, isSame, listOf } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { fieldsOf, isSame, listOf } from "../../../base/fields.ts";
+import type { View } from "../../../view/view.ts";
 import { findSame, type KubeObject, kubeObject } from "../../cluster/kubernetes/objects.ts";
 import { hasSameRules, normalizeRules } from "../../cluster/kubernetes/policies.ts";
 import type { Objects } from "../../cluster/observations/observations.ts";

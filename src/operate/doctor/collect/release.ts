@@ -1,8 +1,8 @@
 /** Asks Helm for the state and the values of a release. */
 
-import type { YamlNode } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import type { YamlNode } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import { helmCommands } from "../../cluster/commands.ts";
 import { history, isReleaseAbsent, withoutNullValues } from "../../cluster/helm/history.ts";
 import { type Release, valueDifferences } from "../../cluster/observations/release.ts";

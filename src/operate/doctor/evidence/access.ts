@@ -1,8 +1,8 @@
 /** Who else can connect to a published port. Only root can read the firewall, so these are no findings. */
 
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { isLoopback } from "../../../compiler/model/queries.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import { isLoopback } from "../../../ir/queries.ts";
 import { isBefore } from "../../cluster/docker/versions.ts";
 import { settingIn } from "../../cluster/settings.ts";
 import { isBalancer, type Member, type System, servesClients } from "../../cluster/system.ts";

@@ -1,7 +1,7 @@
 /** Whether the address that clients use leads to the port on which Milvus listens. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { clientPort, metricsPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { clientPort, metricsPort, restPort } from "../../../catalog/milvus/roles.ts";
 import { addressOf, frontsOf, hostAndPort } from "../../cluster/address.ts";
 import type { Objects, Route } from "../../cluster/observations/observations.ts";
 import { settingIn } from "../../cluster/settings.ts";

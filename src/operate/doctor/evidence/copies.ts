@@ -1,6 +1,6 @@
 /** Recognizes that a user has followed the advice to copy data out of a container that has no volume. */
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
 import type { Container, Observations } from "../../cluster/observations/observations.ts";
 

@@ -1,7 +1,7 @@
 /** Finds signatures in logs, tells the present from the past, and words what was seen. */
 
 import { counted, listed } from "../../../base/text/lists.ts";
-import { type Signature, signatures } from "../../../compiler/catalog/signatures.ts";
+import { type Signature, signatures } from "../../../catalog/signatures.ts";
 import { isLooping, rememberedSeconds } from "../../cluster/condition.ts";
 import type { Container, LogEntry } from "../../cluster/observations/observations.ts";
 import {

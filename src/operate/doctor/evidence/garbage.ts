@@ -1,10 +1,10 @@
 /** Says when Milvus deletes the objects that its etcd does not name. */
 
 import { counted } from "../../../base/text/lists.ts";
-import { findKey, isReadBy } from "../../../compiler/catalog/configuration.ts";
-import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { findKey, isReadBy } from "../../../catalog/configuration.ts";
+import { catalogVersion } from "../../../view/cluster/cluster.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 import { milvusOf, type System } from "../../cluster/system.ts";
 
 const hour = 3600;

@@ -1,9 +1,9 @@
 /** Compares the resource groups of the running nodes with those that the files and the coordinator name. */
-import { environmentName } from "../../../compiler/catalog/configuration.ts";
-import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
-import { groupVariable } from "../../../compiler/model/groups.ts";
-import { byResourceGroup, labelOf } from "../../../compiler/read/groups.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { environmentName } from "../../../catalog/configuration.ts";
+import { groupKeys } from "../../../catalog/milvus/groups.ts";
+import { groupVariable } from "../../../ir/groups.ts";
+import { byResourceGroup, labelOf } from "../../../view/groups.ts";
+import type { View } from "../../../view/view.ts";
 import type { Member } from "../../cluster/system.ts";
 
 /** Milvus reports itself healthy although such a group cannot be searched. */

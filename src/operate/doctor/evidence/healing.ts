@@ -1,9 +1,9 @@
 /** A ready member of MinIO can lack what was written while it was away. */
 
 import { counted } from "../../../base/text/lists.ts";
-import { isLikeMinio } from "../../../compiler/catalog/products.ts";
-import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
-import { lacksMatchingPeers } from "../../../compiler/catalog/stores/minio-peers.ts";
+import { isLikeMinio } from "../../../catalog/products.ts";
+import { healVariables } from "../../../catalog/stores/healing.ts";
+import { lacksMatchingPeers } from "../../../catalog/stores/minio-peers.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
 import { type Member, quoteName, type System } from "../../cluster/system.ts";

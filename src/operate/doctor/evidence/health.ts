@@ -1,9 +1,9 @@
 /** The evidence that Milvus works. The doctor says "ready" only if each part of it was seen. */
 
 import { counted, listed } from "../../../base/text/lists.ts";
-import { isAtLeast } from "../../../compiler/catalog/version.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Store } from "../../../compiler/read/view.ts";
+import { isAtLeast } from "../../../catalog/version.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Store } from "../../../view/view.ts";
 import {
   hasChannels,
   isDialled,

@@ -1,11 +1,11 @@
 /** Finds data that a store should have, and has not. Milvus deletes the objects that its metadata does not name. */
 
 import { once } from "../../../base/text/once.ts";
-import { isLikeMinio } from "../../../compiler/catalog/products.ts";
-import { placeOf } from "../../../compiler/read/paths.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Disk, Store } from "../../../compiler/read/view.ts";
+import { isLikeMinio } from "../../../catalog/products.ts";
 import { checksData } from "../../../review/changes/pair.ts";
+import { placeOf } from "../../../view/paths.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Disk, Store } from "../../../view/view.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
 import type { Etcd, MachineFacts } from "../../cluster/observations/observations.ts";
 import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";

@@ -1,5 +1,5 @@
 /** Whether a power cut can explain files that the object store lacks. */
-import { durabilityOf, findWrongSwitch } from "../../../compiler/catalog/stores/durability.ts";
+import { durabilityOf, findWrongSwitch } from "../../../catalog/stores/durability.ts";
 import type { Member, System } from "../../cluster/system.ts";
 
 /** Returns a line of evidence, or none if the store was seen to sync. No container tells how its host went down. */

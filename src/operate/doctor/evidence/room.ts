@@ -1,17 +1,17 @@
 /** Says how full each node is that holds loaded data. */
 
-import { hasMetric } from "../../../compiler/catalog/milvus/exported-metrics.ts";
+import { hasMetric } from "../../../catalog/milvus/exported-metrics.ts";
 import {
   crowdedRoles,
   crowdedShareOf,
   fullPercentsOf,
   peakFactor,
   usablePercent,
-} from "../../../compiler/catalog/milvus/headroom.ts";
-import { groupVariable } from "../../../compiler/model/groups.ts";
-import { formatAmount } from "../../../compiler/model/quantity.ts";
-import { catalogVersion, versionOf } from "../../../compiler/read/cluster/cluster.ts";
-import { known } from "../../../compiler/read/value.ts";
+} from "../../../catalog/milvus/headroom.ts";
+import { groupVariable } from "../../../ir/groups.ts";
+import { formatAmount } from "../../../ir/quantity.ts";
+import { catalogVersion, versionOf } from "../../../view/cluster/cluster.ts";
+import { known } from "../../../view/value.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { settingIn } from "../../cluster/settings.ts";
 import { identityOf, type Member, milvusOf, type System } from "../../cluster/system.ts";

@@ -1,10 +1,10 @@
 /** Holds the pods' real hosts or zones against the program's goal. */
 
+import type { Placement } from "../../../advice/survival/placement.ts";
+import { chartZookeepers, type Part, type Topology } from "../../../advice/survival/topology.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { groupVariable } from "../../../compiler/model/groups.ts";
-import type { Placement } from "../../../compiler/survival/placement.ts";
-import { chartZookeepers, type Part, type Topology } from "../../../compiler/survival/topology.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { groupVariable } from "../../../ir/groups.ts";
 import type { Goal } from "../../cluster/observations/placement.ts";
 import { type SkippedCheck, skipped, subject } from "../../cluster/observations/skipped-checks.ts";
 import type { Member, System } from "../../cluster/system.ts";

@@ -1,7 +1,7 @@
 /** Whether the address that Milvus has for a store leads to that store. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { type Store, storeKinds } from "../../../compiler/read/view.ts";
+import { type Store, storeKinds } from "../../../view/view.ts";
 import type { StoreProbe } from "../../cluster/observations/observations.ts";
 import { isDialled, type Member, milvusOf, quoteName, type System } from "../../cluster/system.ts";
 

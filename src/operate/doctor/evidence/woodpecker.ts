@@ -1,5 +1,5 @@
 /** Whether Woodpecker keeps its log in an object store whose members must not leave in turn. */
-import { hasLogInObjects } from "../../../compiler/catalog/stores/woodpecker-log.ts";
+import { hasLogInObjects } from "../../../catalog/stores/woodpecker-log.ts";
 import { settingIn } from "../../cluster/settings.ts";
 import { type Member, milvusOf, type System, storeOf } from "../../cluster/system.ts";
 

@@ -1,6 +1,6 @@
 /** The doctor's rules, causes before their effects. Findings are printed in this order, errors first. */
 
-import { storeKinds } from "../../../compiler/read/view.ts";
+import { storeKinds } from "../../../view/view.ts";
 import { hasCrashedStore, type System } from "../../cluster/system.ts";
 import { explainShutdown } from "../evidence/startup.ts";
 import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";

@@ -2,17 +2,17 @@
 
 import { composeCommand } from "../../../base/text/compose.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { hasMinioClient } from "../../../compiler/catalog/image-traits.ts";
-import { imageOf } from "../../../compiler/catalog/images.ts";
-import { lineName, stableVersion } from "../../../compiler/catalog/version.ts";
-import { serviceLabel } from "../../../compiler/model/service-names.ts";
-import { nameInProgram } from "../../../compiler/read/groups.ts";
-import { get } from "../../../compiler/read/node.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+import { hasMinioClient } from "../../../catalog/image-traits.ts";
+import { imageOf } from "../../../catalog/images.ts";
+import { lineName, stableVersion } from "../../../catalog/version.ts";
+import { serviceLabel } from "../../../ir/service-names.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
+import { nameInProgram } from "../../../view/groups.ts";
+import { get } from "../../../view/node.ts";
+import { isWithin } from "../../../view/paths.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Mount, View, Workload } from "../../../view/view.ts";
 
 /** Without `--remove-orphans`: an application from another file may run in the same project. */
 export const up = "docker compose up -d --wait";

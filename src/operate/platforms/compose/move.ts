@@ -2,9 +2,6 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Store } from "../../../compiler/read/view.ts";
 import { declarationsOf } from "../../../review/changes/kinds/compose-volumes.ts";
 import type { ClusterView, Comparison } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
@@ -18,6 +15,9 @@ import {
 } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { describeMissingMigration } from "../../../review/changes/stores.ts";
+import { isWithin } from "../../../view/paths.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Store } from "../../../view/view.ts";
 import { type ContentCopy, contentCopyFor } from "../../scripts/contents.ts";
 import { applyCall } from "../../scripts/launchers.ts";
 import { hasOwnName, type Mounted, mountsOf, ownServices } from "./docker.ts";

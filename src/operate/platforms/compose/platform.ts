@@ -2,11 +2,11 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { toolText } from "../../../base/text/shell.ts";
-import type { Value } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Leftover, Platform } from "../../../review/changes/platform.ts";
 import { findRenames } from "../../../review/changes/renames.ts";
+import type { Value } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { dataCheckOf, hasOwnName, isDataCheck, removeCommand } from "./docker.ts";
 import { oldDataCheck } from "./migrations/separate-data-check.ts";
 import { move } from "./move.ts";

@@ -4,11 +4,11 @@
  */
 
 import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { storeOf, type View } from "../../../compiler/read/view.ts";
+import { productOf } from "../../../catalog/products.ts";
 import type { ForeignStore } from "../../../review/changes/platform.ts";
 import { type Commands, indented, refuse, untilFailure } from "../../../review/changes/shell.ts";
+import { currentText } from "../../../view/value.ts";
+import { storeOf, type View } from "../../../view/view.ts";
 import { clientImage } from "./docker.ts";
 
 /** `docker` is the engine's command with its options. There are no commands for a queue. */

@@ -1,13 +1,13 @@
 /** The commands that operate a release of the Milvus chart. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { chartFor } from "../../../compiler/catalog/charts/index.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { chartFor } from "../../../catalog/charts/index.ts";
+import { compareVersions } from "../../../catalog/version.ts";
+import { writtenChartOf } from "../../../ir/target-settings.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
 import { passwordsFlag } from "../../../review/changes/procedures/passwords.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
+import type { View } from "../../../view/view.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
 import { planMove } from "../../scripts/kubernetes/move/move.ts";
 import { restartTogether } from "../../scripts/kubernetes/own-workloads.ts";

@@ -1,10 +1,10 @@
 /** What `helm upgrade` alone gets wrong: the count of a role that gets a range, and the patches of the header. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { readPatches } from "../../../compiler/model/chart-patches.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { readPatches } from "../../../ir/chart-patches.ts";
 import type { DroppedCount } from "../../../review/changes/platform.ts";
+import { textAt } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { chartDeployments } from "../../scripts/kubernetes/own-workloads.ts";
 import { kubectl } from "../../scripts/kubernetes/workloads.ts";
 

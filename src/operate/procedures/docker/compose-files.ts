@@ -1,10 +1,10 @@
 /** Runs Compose with the old or the new files of a migration. The new ones aren't on the disk until it has finished. */
 
 import * as z from "zod/mini";
-import { chooseProfiles } from "../../../compiler/project/profiles.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
+import { chooseProfiles } from "../../../view/project/profiles.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import { catchFailure } from "../../apply/flow/session.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { projectLabel } from "../../cluster/docker/objects.ts";

@@ -1,6 +1,6 @@
 /**
  * The lock of a job on Docker, and the marker that stores its progress. Both are containers that never start, as
- * src/compiler/emit/scripts/docker/lock.sh describes.
+ * targets/shared/scripts/docker/lock.sh describes.
  */
 
 import {

@@ -4,8 +4,8 @@
  */
 
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { objectCopy } from "../../../compiler/catalog/stores/object-copy.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { objectCopy } from "../../../catalog/stores/object-copy.ts";
 import { failureOf } from "../../cluster/tools.ts";
 import { clientImage, hasOwnName } from "../../platforms/compose/docker.ts";
 import type { MemberMove, Members } from "../../platforms/compose/move.ts";

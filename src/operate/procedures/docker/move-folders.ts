@@ -1,8 +1,8 @@
 /** The files that a migration on Compose keeps and removes in the checkout. */
 
 import { checkFileName } from "../../../../targets/compose/names.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Host } from "../../../base/host/host.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Comparison } from "../../../review/changes/pair.ts";
 import type { Session } from "../../apply/flow/session.ts";
 import { Failure } from "../../cluster/tools.ts";

@@ -3,8 +3,8 @@
  * each run copies it anew.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { mainFileHash } from "../../../review/changes/procedures/compose-variables.ts";
 import { findUnfinishedRename } from "../../apply/compose/checkouts.ts";
 import { projectLabel } from "../../cluster/docker/objects.ts";

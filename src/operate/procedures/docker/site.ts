@@ -3,9 +3,9 @@
  * stops and removes the containers of the cluster's own services.
  */
 
-import { finalStopSeconds } from "../../../compiler/emit/steps.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { finalStopSeconds } from "../../../../targets/shared/steps.ts";
 import { projectVariables } from "../../../review/changes/procedures/compose-variables.ts";
+import type { View } from "../../../view/view.ts";
 import { catchFailure } from "../../apply/flow/session.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { type Inspected, labelOf, projectLabel } from "../../cluster/docker/objects.ts";

@@ -1,9 +1,9 @@
 /** An upgrade with a rollback copy on Compose: copying, upgrading, cancelling and rolling back. */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { compareVersions } from "../../../catalog/version.ts";
+import type { View } from "../../../view/view.ts";
 import { readImageVersion } from "../../apply/procedures/state.ts";
 import { composeWords, type Project } from "../../cluster/docker/project.ts";
 import { Failure } from "../../cluster/tools.ts";

@@ -1,6 +1,6 @@
 /** Creates, changes and deletes objects, in such a way that a run which has lost its lock can't. */
 
-import type { Fields } from "../../../compiler/read/fields.ts";
+import type { Fields } from "../../../base/fields.ts";
 import { describeWithFinalizers } from "../../apply/steps/kubernetes.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { parseObjects } from "../../cluster/kubernetes/reader.ts";

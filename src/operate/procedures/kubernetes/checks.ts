@@ -1,8 +1,8 @@
 /** The checks before Milvus stops, beyond those that `apply` makes for its plan. */
 
 import { renderNotice } from "../../../base/diagnostics/notice.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { Findings } from "../../apply/installer.ts";
 import { judgeRights } from "../../apply/kubernetes/checks/access.ts";
 import { checkAdmission } from "../../apply/kubernetes/checks/admission.ts";

@@ -1,6 +1,6 @@
 /** Starts Milvus from the files of the cluster file, after a procedure has stopped or deleted it. */
 
-import { applyFile } from "../../../compiler/emit/steps.ts";
+import { applyFile } from "../../../../targets/shared/steps.ts";
 import { passwordsFlag } from "../../../review/changes/procedures/passwords.ts";
 import { objectsOf, wakeAutoscaled } from "../../apply/kubernetes/applied.ts";
 import { resourceStep } from "../../apply/kubernetes/operator.ts";

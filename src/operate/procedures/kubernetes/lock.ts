@@ -1,6 +1,6 @@
 /**
  * The lock of a job that can outlast its run. It is the ConfigMap that `apply` and restore-backup.sh take too, and
- * src/compiler/emit/scripts/kubernetes/lock.sh describes its keys.
+ * targets/shared/scripts/kubernetes/lock.sh describes its keys.
  */
 
 import { contentHash } from "../../../base/text/hash.ts";

@@ -1,7 +1,7 @@
 /** Runs the pod that copies. It has the user and the nodes of a data store, and its tasks are shell functions. */
 
 import { podFields } from "../../../../grammar/pod-fields.ts";
-import { type Fields, fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, listOf } from "../../../base/fields.ts";
 import { catchFailure } from "../../apply/flow/session.ts";
 import { findTemplate } from "../../apply/kubernetes/checks/pods.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";

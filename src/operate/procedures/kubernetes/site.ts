@@ -1,7 +1,7 @@
 /** Defines `Site`: the cluster on which an upgrade, a rollback or a migration works, and what the run has found. */
 
-import { textAt } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { textAt } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";

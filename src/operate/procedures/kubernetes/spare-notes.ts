@@ -1,7 +1,7 @@
 /** Reads and writes the YAML in the annotations of spare PVCs and snapshots. */
 
-import { type Fields, fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { type Fields, fieldsOf, listOf } from "../../../base/fields.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { PodSettings } from "./pods.ts";

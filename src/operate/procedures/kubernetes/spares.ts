@@ -3,7 +3,7 @@
  * Where a function takes a `name`, that is the name of the spare without the suffix.
  */
 
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../base/fields.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
 import { type Annotations, createObject, deleteObject, handBack, patchObject } from "./changes.ts";

@@ -3,8 +3,8 @@
  * mount, and SELinux would lock the store out.
  */
 
-import { parseQuantity } from "../../../compiler/model/quantity.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
+import { parseQuantity } from "../../../ir/quantity.ts";
 import { parsePodSpec } from "../../apply/kubernetes/checks/pods.ts";
 import { deletesClaims } from "../../apply/kubernetes/pruning/leftovers.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";

@@ -1,7 +1,7 @@
 /** Finds the workloads and pods of the cluster. It goes by the names in the files, because labels get copied. */
 
+import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import {
   findTemplate,
   isReady,

@@ -1,7 +1,7 @@
 /** Lists the PersistentVolumeClaims (PVCs) that the files of a cluster name. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+import type { Mount, View, Workload } from "../../../view/view.ts";
 import { instanceOf, isMilvus } from "./workloads.ts";
 
 /** Returns the PVC names of the stores and of `more`, without the pod's number: `data-etcd` for `data-etcd-0`. */

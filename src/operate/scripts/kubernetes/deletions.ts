@@ -1,5 +1,7 @@
 /** Finds the settings with which Kubernetes, a chart or the operator deletes data. */
 
+import type { DeletingSetting } from "../../../review/changes/platform.ts";
+import { quoteObject } from "../../../review/changes/sentences.ts";
 import {
   flagAt,
   get,
@@ -8,11 +10,9 @@ import {
   spanOfNode,
   textAt,
   type YamlNode,
-} from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import type { DeletingSetting } from "../../../review/changes/platform.ts";
-import { quoteObject } from "../../../review/changes/sentences.ts";
+} from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 
 export function deletions(view: View): readonly DeletingSetting[] {
   return [...purges(view), ...claimPolicies(view), ...operatorPolicies(view)];

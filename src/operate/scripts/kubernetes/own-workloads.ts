@@ -5,11 +5,11 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import type { Section } from "../../../compiler/read/kubernetes/section.ts";
-import { fullName } from "../../../compiler/read/kubernetes/subcharts.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import { known } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import type { Section } from "../../../view/kubernetes/section.ts";
+import { fullName } from "../../../view/kubernetes/subcharts.ts";
+import { textAt } from "../../../view/node.ts";
+import { known } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { isMilvus, kubectl, objectOf } from "./workloads.ts";
 
 export interface OwnWorkloads {

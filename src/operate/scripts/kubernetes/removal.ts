@@ -2,12 +2,13 @@
  * The commands that `build` and `diff` print for a removed cluster. These never see the cluster, so each command proves
  * for itself what is ours. test/oracles/apply/ownership.ts holds them and `destroy` to one table of cases.
  */
+
+import { fieldsOf } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { ownerKey } from "../../../compiler/model/owner-mark.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { ownerKey } from "../../../ir/owner-mark.ts";
 import { type Commands, refuse, untilFailure } from "../../../review/changes/shell.ts";
+import type { View } from "../../../view/view.ts";
 import { listCreatedClaims } from "./claims.ts";
 import { ownNames } from "./own-workloads.ts";
 import {

@@ -4,14 +4,14 @@
  * are not workloads, by names such as `Service milvus`.
  */
 
+import { fieldsOf } from "../../../base/fields.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
 import type { Leftover } from "../../../review/changes/platform.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
+import { textAt } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 
 /** Returns `kubectl --namespace NAME`. If the files name no namespace, that of the current context applies. */
 export function kubectl({ place: { namespace }, context }: View): string {

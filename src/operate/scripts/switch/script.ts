@@ -1,9 +1,9 @@
 /** Writes the script that switches a cluster to the generated files after `milvusc import`. */
 
-import lock from "../../../compiler/emit/scripts/docker/lock.sh?raw";
-import lockGlobals from "../../../compiler/emit/scripts/docker/lock-globals.sh?raw";
-import unlock from "../../../compiler/emit/scripts/docker/unlock.sh?raw";
-import { type Library, linesOf, scriptText } from "../../../compiler/emit/scripts/library.ts";
+import lock from "../../../../targets/shared/scripts/docker/lock.sh?raw";
+import lockGlobals from "../../../../targets/shared/scripts/docker/lock-globals.sh?raw";
+import unlock from "../../../../targets/shared/scripts/docker/unlock.sh?raw";
+import { type Library, linesOf, scriptText } from "../../../../targets/shared/scripts/library.ts";
 import {
   renderJob,
   type Script,

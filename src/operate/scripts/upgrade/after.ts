@@ -1,6 +1,6 @@
 /** Makes `after` follow the roles that an upgrade retires. */
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
-import { removed } from "../../../compiler/rules/fixes.ts";
+import { removed } from "../../../compiler/passes/fixes.ts";
 import type * as ast from "../../../compiler/syntax/ast.ts";
 
 type Successors = Readonly<Partial<Record<string, string>>>;

@@ -2,10 +2,10 @@
 
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { changeSources } from "../../../base/diagnostics/fix.ts";
-import { allowancePath, type Resolved } from "../../../compiler/model/origins.ts";
 import { withStatements } from "../../../compiler/syntax/edit.ts";
 import { locate } from "../../../compiler/syntax/find.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
+import { allowancePath, type Resolved } from "../../../ir/origins.ts";
 import { allowCodeOf } from "../../../review/changes/allow.ts";
 import { findGuardedChanges } from "../../../review/changes/compare.ts";
 import { isRefusedByBuild } from "../../../review/changes/guards.ts";

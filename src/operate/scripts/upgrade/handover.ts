@@ -7,10 +7,14 @@ import { isError } from "../../../base/diagnostics/diagnostic.ts";
 import { changeSources } from "../../../base/diagnostics/fix.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { type SourceFile, textOfSpan } from "../../../base/text/source.ts";
-import type { RoleName } from "../../../compiler/catalog/lines.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { passwordsOf } from "../../../compiler/model/own-values.ts";
-import type { Component } from "../../../compiler/model/schema.ts";
+import type { RoleName } from "../../../catalog/lines.ts";
+import { milvusComponents } from "../../../compiler/passes/queries.ts";
+import type * as ast from "../../../compiler/syntax/ast.ts";
+import { type Level, setStatement } from "../../../compiler/syntax/edit.ts";
+import { quoted } from "../../../compiler/syntax/tokens.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { passwordsOf } from "../../../ir/own-values.ts";
+import type { Component } from "../../../ir/schema.ts";
 import {
   flowText,
   itemName,
@@ -18,12 +22,8 @@ import {
   keyText,
   valueAt,
   valueEntries,
-} from "../../../compiler/model/value-keys.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { milvusComponents } from "../../../compiler/rules/queries.ts";
-import type * as ast from "../../../compiler/syntax/ast.ts";
-import { type Level, setStatement } from "../../../compiler/syntax/edit.ts";
-import { quoted } from "../../../compiler/syntax/tokens.ts";
+} from "../../../ir/value-keys.ts";
+import type { View } from "../../../view/view.ts";
 import { type Compile, clusterAndParents, type Successors, sameClusterIn } from "./rewrite.ts";
 import type { ClusterVersion } from "./versions.ts";
 

@@ -1,8 +1,8 @@
 /** Describes the steps of an upgrade's script: what each one stops, copies and deletes. */
 
-import { lineName, lineOf } from "../../../compiler/catalog/version.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { lineName, lineOf } from "../../../catalog/version.ts";
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
+import type { View } from "../../../view/view.ts";
 import { nameUpgradeStep } from "../launch.ts";
 import type { ScriptedUpgrade } from "../launchers.ts";
 

@@ -1,13 +1,13 @@
 /** Writes the notes in an upgrade plan: prerequisites, manual steps and side effects. */
 
-import { findKey } from "../../../compiler/catalog/configuration.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { lineName, lineOf, lines } from "../../../compiler/catalog/version.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { listed, milvusComponents } from "../../../compiler/rules/queries.ts";
+import { findKey } from "../../../catalog/configuration.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import { lineName, lineOf, lines } from "../../../catalog/version.ts";
+import { listed, milvusComponents } from "../../../compiler/passes/queries.ts";
+import type { Deployment } from "../../../ir/schema.ts";
 import { isSynced } from "../../../review/changes/installers.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
+import type { View } from "../../../view/view.ts";
 import type { ClusterVersion } from "./versions.ts";
 
 /** Lists the external stores, such as `s3 at s3.example.com`. The user copies their data. */

@@ -2,17 +2,17 @@
 
 import { type Diagnostic, invariant } from "../../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { compareVersions, isAtLeast, lineName, lineOf } from "../../../compiler/catalog/version.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { contextOf } from "../../../compiler/model/target-settings.ts";
-import { isSameDisk } from "../../../compiler/read/compare-stores.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { findPrerelease } from "../../../compiler/rules/queries.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { compareVersions, isAtLeast, lineName, lineOf } from "../../../catalog/version.ts";
+import { findPrerelease } from "../../../compiler/passes/queries.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { contextOf } from "../../../ir/target-settings.ts";
 import { filesFor } from "../../../review/changes/files/snapshot.ts";
 import { comparisonOf } from "../../../review/changes/pair.ts";
 import type { Platform, ProcedureObstacle, TargetEntry } from "../../../review/changes/platform.ts";
 import type { Step } from "../../../review/changes/step.ts";
+import { isSameDisk } from "../../../view/compare-stores.ts";
+import type { View } from "../../../view/view.ts";
 import { loadPlatform } from "../../platforms/index.ts";
 import { withoutContext } from "../kubernetes/workloads.ts";
 import type { ScriptedUpgrade } from "../launchers.ts";

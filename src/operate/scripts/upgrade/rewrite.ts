@@ -3,10 +3,9 @@
 import type { Diagnostic, Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { applyFixes, changeSources } from "../../../base/diagnostics/fix.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../../base/text/source.ts";
-import { findKey, isReadBy } from "../../../compiler/catalog/configuration.ts";
-import { managementKeyFor } from "../../../compiler/catalog/keys/renamed.ts";
-import type { RoleName } from "../../../compiler/catalog/lines.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+import { findKey, isReadBy } from "../../../catalog/configuration.ts";
+import { managementKeyFor } from "../../../catalog/keys/renamed.ts";
+import type { RoleName } from "../../../catalog/lines.ts";
 import {
   removed,
   removedTogether,
@@ -14,12 +13,13 @@ import {
   within,
   withSetting,
   withStatements,
-} from "../../../compiler/rules/fixes.ts";
-import { imageVersion, milvusComponents } from "../../../compiler/rules/queries.ts";
+} from "../../../compiler/passes/fixes.ts";
+import { imageVersion, milvusComponents } from "../../../compiler/passes/queries.ts";
 import type * as ast from "../../../compiler/syntax/ast.ts";
 import { isWithin, locate } from "../../../compiler/syntax/find.ts";
 import { documentOf } from "../../../compiler/syntax/parse.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import { followSuccessors } from "./after.ts";
 
 /** Compiles the sources. The first one contains the clusters, the others are imported. */

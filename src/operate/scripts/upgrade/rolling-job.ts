@@ -4,15 +4,15 @@
  * new cluster, which is called the copy here.
  */
 
+import { copyName, copyProgram } from "../../../../targets/shared/drill.ts";
 import { hasErrors } from "../../../base/diagnostics/diagnostic.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { copyName, copyProgram } from "../../../compiler/emit/drill.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { restoreFileName } from "../../../compiler/model/schedule.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { restoreFileName } from "../../../ir/schedule.ts";
 import type { Rolling, UpgradeContext } from "../../../review/changes/platform.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
+import type { View } from "../../../view/view.ts";
 import { applyCall } from "../launchers.ts";
 import { defaultContext } from "./commands.ts";
 import type { UpgradeJob } from "./job.ts";

@@ -1,8 +1,8 @@
 /** Writes the printed steps of a rolling upgrade. Each is one call of the script that rolling-job.ts writes. */
 
+import { copyName } from "../../../../targets/shared/drill.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { hasFeature, isAtLeast, lines } from "../../../compiler/catalog/version.ts";
-import { copyName } from "../../../compiler/emit/drill.ts";
+import { hasFeature, isAtLeast, lines } from "../../../catalog/version.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { doctorLine, runStep } from "./commands.ts";

@@ -1,10 +1,10 @@
 /** Decides whether an upgrade can replace the roles one by one while Milvus runs, and which of them pause. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { upgradeOrder } from "../../../compiler/catalog/milvus/roles.ts";
-import { isAtLeast, lineName, lineOf } from "../../../compiler/catalog/version.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { milvusComponents } from "../../../compiler/rules/queries.ts";
+import { upgradeOrder } from "../../../catalog/milvus/roles.ts";
+import { isAtLeast, lineName, lineOf } from "../../../catalog/version.ts";
+import { milvusComponents } from "../../../compiler/passes/queries.ts";
+import type { Deployment } from "../../../ir/schema.ts";
 import { compareComponents } from "../../../review/changes/components.ts";
 import { isInterrupted } from "../../../review/changes/kinds/outage.ts";
 import { comparisonOf } from "../../../review/changes/pair.ts";

@@ -4,12 +4,12 @@
  */
 
 import { masked, warnOfStars } from "../../../base/diagnostics/secrets/hide.ts";
+import { isSame } from "../../../base/fields.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { listed } from "../../../compiler/rules/queries.ts";
+import { listed } from "../../../compiler/passes/queries.ts";
 import type { OutputLocation, Platform } from "../../../review/changes/platform.ts";
 import type { Step } from "../../../review/changes/step.ts";
+import type { View } from "../../../view/view.ts";
 import { nameUpgradeStep } from "../launch.ts";
 import { buildLine, doctorLine, runStep } from "./commands.ts";
 import { changeNotes, externalNotes, ownImageNotes } from "./notes.ts";

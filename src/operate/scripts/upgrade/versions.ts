@@ -4,21 +4,21 @@
  */
 
 import type { SourceFile } from "../../../base/text/source.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import type { RoleName } from "../../../compiler/catalog/lines.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { riskOfImageChange } from "../../../compiler/catalog/stores/store-releases.ts";
-import { lineName, lineOf } from "../../../compiler/catalog/version.ts";
-import type { IrPath, Resolved } from "../../../compiler/model/origins.ts";
-import type { Component } from "../../../compiler/model/schema.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import type { RoleName } from "../../../catalog/lines.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { riskOfImageChange } from "../../../catalog/stores/store-releases.ts";
+import { lineName, lineOf } from "../../../catalog/version.ts";
 import {
   componentsOf,
   dependencyOf,
   milvusComponents,
   statementOf,
-} from "../../../compiler/rules/queries.ts";
+} from "../../../compiler/passes/queries.ts";
+import type { IrPath, Resolved } from "../../../ir/origins.ts";
+import type { Component } from "../../../ir/schema.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
+import type { View } from "../../../view/view.ts";
 import type { PinnedDefault, Successors } from "./rewrite.ts";
 
 /** The cluster at one version of the upgrade. */

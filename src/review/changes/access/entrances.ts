@@ -1,13 +1,13 @@
 /** Reads the ways into a cluster that the table of grants leaves out: routes, and the ports of a new web UI. */
 
+import { servesClients } from "../../../advice/rules/listening.ts";
+import { objectsOf } from "../../../advice/rules/pods.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { listBackends, routeKinds } from "../../../compiler/read/kubernetes/backends.ts";
-import { ofKind } from "../../../compiler/read/kubernetes/objects.ts";
-import { flagAt, get } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
-import { servesClients } from "../../../compiler/rules/listening.ts";
-import { objectsOf } from "../../../compiler/rules/pods.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { listBackends, routeKinds } from "../../../view/kubernetes/backends.ts";
+import { ofKind } from "../../../view/kubernetes/objects.ts";
+import { flagAt, get } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { anybody, type Grant } from "./grants.ts";
 import { createGrant, readHostPorts, readServices } from "./table.ts";
 

@@ -1,12 +1,13 @@
 /** Reads from NetworkPolicies who may connect to a workload, and where it may connect to. Only TCP counts. */
-import { listAdmissions } from "../../../compiler/catalog/charts/store-policies.ts";
-import { partName } from "../../../compiler/emit/charts/slots.ts";
-import type { End } from "../../../compiler/model/reach.ts";
-import { ofKind } from "../../../compiler/read/kubernetes/objects.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
-import { containerOf, objectsOf, portNumber, templateOf } from "../../../compiler/rules/pods.ts";
+
+import { partName } from "../../../../targets/shared/charts/slots.ts";
+import { containerOf, objectsOf, portNumber, templateOf } from "../../../advice/rules/pods.ts";
+import { listAdmissions } from "../../../catalog/charts/store-policies.ts";
+import type { End } from "../../../ir/reach.ts";
+import { ofKind } from "../../../view/kubernetes/objects.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { allPorts, anybody, type Grant, namespaceLabel, type Peer, type Ports } from "./grants.ts";
 import {
   instanceLabel,

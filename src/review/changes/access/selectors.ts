@@ -1,8 +1,9 @@
 /** Reads the label selectors of Kubernetes: which pods of the cluster they select, and whom else. */
-import { entriesAt, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
-import { templateOf } from "../../../compiler/rules/pods.ts";
+
+import { templateOf } from "../../../advice/rules/pods.ts";
+import { entriesAt, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 
 export interface Requirement {
   readonly key: string;

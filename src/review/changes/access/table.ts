@@ -1,17 +1,18 @@
 /**
- * Makes the table of who reaches what from a view. The table of a program (model/reach.ts) would not do: hand-written
+ * Makes the table of who reaches what from a view. The table of a program (src/ir/reach.ts) would not do: hand-written
  * files and an installed cluster have no program.
  */
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { isLoopback } from "../../../compiler/model/queries.ts";
-import { ofKind } from "../../../compiler/read/kubernetes/objects.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import { type Network, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
-import { dialsOf } from "../../../compiler/rules/addresses/clients.ts";
-import { servesClients } from "../../../compiler/rules/listening.ts";
-import { objectsOf } from "../../../compiler/rules/pods.ts";
-import { areConnected } from "../../../compiler/rules/view-queries.ts";
+
+import { dialsOf } from "../../../advice/rules/addresses/clients.ts";
+import { servesClients } from "../../../advice/rules/listening.ts";
+import { objectsOf } from "../../../advice/rules/pods.ts";
+import { areConnected } from "../../../advice/rules/view-queries.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import { isLoopback } from "../../../ir/queries.ts";
+import { ofKind } from "../../../view/kubernetes/objects.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import { type Network, settingOf, type View, type Workload } from "../../../view/view.ts";
 import { anybody, coversPorts, describePeer, type Grant, type Peer, type Ports } from "./grants.ts";
 import { readOpenings } from "./policies.ts";
 import { readLabels, selectsPods } from "./selectors.ts";

@@ -2,11 +2,12 @@
  * Finds the values of a chart that differ between two sides, and what Helm would render differently because of
  * each.
  */
+
+import { fieldsOf, isEmptyValue, isSame, without } from "../../../base/fields.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { storeVariables } from "../../../compiler/catalog/charts/long-defaults.ts";
-import { fieldsOf, isEmptyValue, isSame, without } from "../../../compiler/read/fields.ts";
-import { entriesAt } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { storeVariables } from "../../../catalog/charts/long-defaults.ts";
+import { entriesAt } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
 import {
   effectiveValue,
   findFingerprint,

@@ -2,11 +2,11 @@
  * Gives each workload of a chart the edits that reach its pods, and splits Pulsar and Kafka into their
  * StatefulSets.
  */
-import { countOf } from "../../../compiler/read/kubernetes/objects.ts";
-import type { Section } from "../../../compiler/read/kubernetes/section.ts";
-import { imageOf, withDefaultRequests } from "../../../compiler/read/kubernetes/subcharts.ts";
-import { known } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { countOf } from "../../../view/kubernetes/objects.ts";
+import type { Section } from "../../../view/kubernetes/section.ts";
+import { imageOf, withDefaultRequests } from "../../../view/kubernetes/subcharts.ts";
+import { known } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { ChartEdit } from "./edits.ts";
 
 interface Part {

@@ -1,5 +1,5 @@
 /** The values that one side of a comparison gives to the Milvus chart, or that the operator gives to its subcharts. */
-import { type Effect, fingerprint, isMet } from "../../../compiler/catalog/charts/effects.ts";
+import { type Effect, fingerprint, isMet } from "../../../catalog/charts/effects.ts";
 import {
   type Chart,
   chartFor,
@@ -7,13 +7,13 @@ import {
   isKnownChart,
   isUnlisted,
   listKnownCharts,
-} from "../../../compiler/catalog/charts/index.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { writtenChartOf } from "../../../compiler/model/target-settings.ts";
-import { type Defaults, isQuoted, Section } from "../../../compiler/read/kubernetes/section.ts";
-import { flagAt, get, mapNode } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
+} from "../../../catalog/charts/index.ts";
+import { compareVersions } from "../../../catalog/version.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { writtenChartOf } from "../../../ir/target-settings.ts";
+import { type Defaults, isQuoted, Section } from "../../../view/kubernetes/section.ts";
+import { flagAt, get, mapNode } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
 import { findKeyEffects, findLongDefault, listRecordedCharts } from "./table.ts";
 
 type Path = readonly string[];

@@ -1,21 +1,13 @@
 /** Looks up what Helm has rendered for a key or a step of the chart. `scripts/update-catalog.mjs` records that. */
 import { oncePerText } from "../../../base/text/once.ts";
-import {
-  type Effect,
-  parseEffects,
-  unknownEffect,
-} from "../../../compiler/catalog/charts/effects.ts";
-import {
-  chartNamed,
-  isKnownChart,
-  listKnownCharts,
-} from "../../../compiler/catalog/charts/index.ts";
+import { type Effect, parseEffects, unknownEffect } from "../../../catalog/charts/effects.ts";
+import { chartNamed, isKnownChart, listKnownCharts } from "../../../catalog/charts/index.ts";
 import {
   effectTables,
   recordedCharts,
   stepTable,
-} from "../../../compiler/catalog/generated/effect-table.ts";
-import { compareVersions } from "../../../compiler/catalog/version.ts";
+} from "../../../catalog/generated/effect-table.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 
 /** For each of `recordedCharts`, the rows in which it differs from the one before. `null` removes a row. */
 type Differences = readonly Readonly<Record<string, string | null>>[];

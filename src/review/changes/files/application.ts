@@ -5,9 +5,9 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
-import { currentText, isSameResolved } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { currentText, isSameResolved } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
+import { applicationAbove, type OuterApplication } from "../../includers/search.ts";
 import type { FoundChange } from "../kind.ts";
 import {
   clashesWithApplication,

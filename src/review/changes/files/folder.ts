@@ -3,21 +3,17 @@
  * that names its program, cluster, target and path. Hand-written files are grouped by their content.
  */
 
-import { once } from "../../../base/text/once.ts";
-import type { SourceFile } from "../../../base/text/source.ts";
 import {
   isFormat1,
   isFromSource,
   isWrittenAt,
   readStamp,
   type Stamp,
-} from "../../../compiler/emit/stamp.ts";
-import {
-  checkServicesName,
-  isComposePart,
-  monitorConfigsName,
-} from "../../../compiler/model/service-names.ts";
-import { entriesAt, get, textAt } from "../../../compiler/read/node.ts";
+} from "../../../../targets/shared/stamp.ts";
+import { once } from "../../../base/text/once.ts";
+import type { SourceFile } from "../../../base/text/source.ts";
+import { checkServicesName, isComposePart, monitorConfigsName } from "../../../ir/service-names.ts";
+import { entriesAt, get, textAt } from "../../../view/node.ts";
 import type { TargetEntry } from "../platform.ts";
 import { baseName, type Snapshot, sourcesOf, treesOf, type YamlFolder } from "./snapshot.ts";
 
@@ -111,7 +107,7 @@ async function handWrittenDeployments(
 ): Promise<readonly Snapshot[]> {
   const [first] = files;
   if (first === undefined) return [];
-  const { findDeployments } = await import("../../../compiler/read/find/deployments.ts");
+  const { findDeployments } = await import("../../../view/find/deployments.ts");
   const { deploymentsAmong, snapshotsOf } = await import("./found.ts");
   const { entries, isExplicitFileList, factsOf } = baseFolder;
   const { load, milvus, chart } = baseFolder.given;
@@ -138,7 +134,7 @@ async function asOneDeployment(
   files: readonly FolderFile[],
   baseFolder: YamlFolder,
 ): Promise<readonly Snapshot[]> {
-  const { formatOf } = await import("../../../compiler/read/read.ts");
+  const { formatOf } = await import("../../../view/read.ts");
   const entry = await formatOf((await treesOf(files)).value, baseFolder.entries, baseFolder.given);
   if (entry === undefined) return [];
   const { mainFiles } = await entry.reader();

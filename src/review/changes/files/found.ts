@@ -4,13 +4,13 @@
  */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { fileBeside, leadsTo } from "../../../compiler/read/find/charts.ts";
-import type { FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
-import { isKustomization } from "../../../compiler/read/kubernetes/kustomize.ts";
-import { itemsAt, textAt } from "../../../compiler/read/node.ts";
-import { readFiles } from "../../../compiler/read/read.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { fileBeside, leadsTo } from "../../../view/find/charts.ts";
+import type { FoundDeployment, Reading } from "../../../view/find/found.ts";
+import { isKustomization } from "../../../view/kubernetes/kustomize.ts";
+import { itemsAt, textAt } from "../../../view/node.ts";
+import { readFiles } from "../../../view/read.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import type { TargetEntry } from "../platform.ts";
 import { readingOf, type Snapshot, type YamlFolder } from "./snapshot.ts";
 

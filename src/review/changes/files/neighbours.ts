@@ -5,11 +5,11 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { compareDockerHosts } from "../../../compiler/model/placement.ts";
-import { changedNames, isSameDisk } from "../../../compiler/read/compare-stores.ts";
-import { placeOf } from "../../../compiler/read/paths.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { Disk, Store } from "../../../compiler/read/view.ts";
+import { compareDockerHosts } from "../../../ir/placement.ts";
+import { changedNames, isSameDisk } from "../../../view/compare-stores.ts";
+import { placeOf } from "../../../view/paths.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { Disk, Store } from "../../../view/view.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { type ClusterView, type Comparison, checksData, comparisonOf } from "../pair.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";

@@ -1,7 +1,7 @@
 /** A change can be safe on the target that is compared, and still put data at risk on another one. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import type { Change } from "../kind.ts";
 import { summarize } from "../summary.ts";
 

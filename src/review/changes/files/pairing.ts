@@ -3,7 +3,7 @@
  * enough for that, because a cluster may have been renamed, moved to another folder or built for another target.
  */
 
-import { isSameResolved } from "../../../compiler/read/value.ts";
+import { isSameResolved } from "../../../view/value.ts";
 import { type ClusterView, comparisonOf, placeNames } from "../pair.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 

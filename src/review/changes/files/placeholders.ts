@@ -3,7 +3,7 @@
  * `${STORAGE_CLASS}` later, so one that is the same on both sides is an unchanged value.
  */
 
-import { isSame } from "../../../compiler/read/fields.ts";
+import { isSame } from "../../../base/fields.ts";
 import type { SnapshotPair } from "./pairing.ts";
 import { readingOf, type Snapshot, sideOf } from "./snapshot.ts";
 
@@ -28,7 +28,7 @@ async function readTemplate(snapshot: Snapshot | undefined): Promise<ReadTemplat
   if (!snapshot || !found || !reading) return undefined;
   if ((await sideOf(snapshot)).diagnostics[0]?.code !== "unfilled-template") return undefined;
 
-  const { listUnfilledValues, readFiles } = await import("../../../compiler/read/read.ts");
+  const { listUnfilledValues, readFiles } = await import("../../../view/read.ts");
   const kept = { ...reading, given: { ...reading.given, keepsPlaceholders: true } };
   const { value: view } = readFiles(kept.reader, kept.files, kept.given);
   // The search has stopped at the placeholder, before it looked for further clusters or a parent chart's values.

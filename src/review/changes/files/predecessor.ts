@@ -3,13 +3,13 @@
  * state after a plain `import`, and the program may have been edited since.
  */
 
+import { isEmitted } from "../../../advice/rules/view-queries.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Load } from "../../../base/text/source.ts";
-import { applicationAbove } from "../../../compiler/project/search.ts";
-import { isSameResolved, resolvedOf } from "../../../compiler/read/value.ts";
-import { unreadReasonsOf, type View } from "../../../compiler/read/view.ts";
-import { isEmitted } from "../../../compiler/rules/view-queries.ts";
+import { isSameResolved, resolvedOf } from "../../../view/value.ts";
+import { unreadReasonsOf, type View } from "../../../view/view.ts";
+import { applicationAbove } from "../../includers/search.ts";
 import { compareViews } from "../compare.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Platform } from "../platform.ts";

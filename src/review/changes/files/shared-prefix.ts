@@ -3,9 +3,9 @@
  * when a file is copied for a second cluster. Each Milvus would then delete the objects of the other.
  */
 
-import { isSameStore } from "../../../compiler/read/compare-stores.ts";
-import { isSameResolved, resolvedOf } from "../../../compiler/read/value.ts";
-import type { Store, View } from "../../../compiler/read/view.ts";
+import { isSameStore } from "../../../view/compare-stores.ts";
+import { isSameResolved, resolvedOf } from "../../../view/value.ts";
+import type { Store, View } from "../../../view/view.ts";
 import { acceptanceOf } from "../allow.ts";
 import { changeOf } from "../compare.ts";
 import type { Difference } from "../difference.ts";

@@ -2,16 +2,17 @@
  * Finds clusters of programs that, after a change, use the data of another cluster: the same Compose project, folder,
  * bucket or root path. It runs the rules of `check` on the old and the new clusters, and reports what is new.
  */
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { isKubernetes } from "../../../compiler/model/queries.ts";
-import { namespaceOf, releaseOf, resourceNameOf } from "../../../compiler/model/target-settings.ts";
-import type { Finding, Rule } from "../../../compiler/rules/rule.ts";
-import { conflictingObjects } from "../../../compiler/rules/storage/conflicting-objects.ts";
-import { duplicateProject } from "../../../compiler/rules/storage/duplicate-project.ts";
-import { sharedBucket } from "../../../compiler/rules/storage/shared-bucket.ts";
-import { sharedChannels } from "../../../compiler/rules/storage/shared-channels.ts";
-import { sharedDataFolder } from "../../../compiler/rules/storage/shared-data-folder.ts";
-import { sharedRootPath } from "../../../compiler/rules/storage/shared-root-path.ts";
+
+import { conflictingObjects } from "../../../advice/rules/storage/conflicting-objects.ts";
+import { duplicateProject } from "../../../advice/rules/storage/duplicate-project.ts";
+import { sharedBucket } from "../../../advice/rules/storage/shared-bucket.ts";
+import { sharedChannels } from "../../../advice/rules/storage/shared-channels.ts";
+import { sharedDataFolder } from "../../../advice/rules/storage/shared-data-folder.ts";
+import { sharedRootPath } from "../../../advice/rules/storage/shared-root-path.ts";
+import type { Finding, Rule } from "../../../compiler/passes/rule.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { isKubernetes } from "../../../ir/queries.ts";
+import { namespaceOf, releaseOf, resourceNameOf } from "../../../ir/target-settings.ts";
 import { acceptanceOf } from "../allow.ts";
 import { changeOf } from "../compare.ts";
 import type { Difference } from "../difference.ts";

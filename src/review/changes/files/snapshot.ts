@@ -8,20 +8,20 @@
  * Both are set if `diff --against` reads the committed files of a program in place of generating them.
  */
 
+import type { Stamp } from "../../../../targets/shared/stamp.ts";
 import { createCollector, type Result } from "../../../base/diagnostics/diagnostic.ts";
 import { once } from "../../../base/text/once.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
-import { type OutputFile, plain } from "../../../compiler/emit/artifact.ts";
-import type { Stamp } from "../../../compiler/emit/stamp.ts";
-import type { Target } from "../../../compiler/emit/target.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { settingsNamed } from "../../../compiler/model/target-settings.ts";
-import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
-import type { FileFacts, FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
-import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
-import { fileOf, readContext, type YamlFile } from "../../../compiler/read/node.ts";
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { Given, Store, Unread, View, Workload } from "../../../compiler/read/view.ts";
+import { type OutputFile, plain } from "../../../compiler/artifact.ts";
+import type { Target } from "../../../compiler/target.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { settingsNamed } from "../../../ir/target-settings.ts";
+import type { FileFacts, FoundDeployment, Reading } from "../../../view/find/found.ts";
+import { hasNameOfMilvus } from "../../../view/find/signs.ts";
+import { fileOf, readContext, type YamlFile } from "../../../view/node.ts";
+import { resolvedOf, type Value } from "../../../view/value.ts";
+import type { Given, Store, Unread, View, Workload } from "../../../view/view.ts";
+import { applicationAbove, type OuterApplication } from "../../includers/search.ts";
 import type { ClusterView, MissingEnv } from "../pair.ts";
 import type { TargetEntry } from "../platform.ts";
 
@@ -139,7 +139,7 @@ export function baseName(path: string): string {
 }
 
 export const treeOf = once(async (source: SourceFile) =>
-  (await import("../../../compiler/read/yaml.ts")).loadYaml(source),
+  (await import("../../../view/yaml.ts")).loadYaml(source),
 );
 
 /** The files that are valid YAML, and the errors of the others. */
@@ -185,7 +185,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
   // Only a hand-written file can be an unfilled template.
   const view = log.take(
     milvus === undefined
-      ? (await import("../../../compiler/read/read.ts")).readFiles(reader, files, all)
+      ? (await import("../../../view/read.ts")).readFiles(reader, files, all)
       : reader.read(files, all),
   );
   const readAlone = (): View | undefined => {
@@ -255,7 +255,7 @@ async function projectsNear(
   if (view.place.project === undefined || baseFolder?.path === undefined || load === undefined)
     return undefined;
 
-  const { projectsAround } = await import("../../../compiler/read/other-projects.ts");
+  const { projectsAround } = await import("../../../view/other-projects.ts");
   const surroundings = {
     reader: await entry.reader(),
     load,

@@ -15,8 +15,8 @@ import {
   type Result,
 } from "../../../base/diagnostics/diagnostic.ts";
 import type { Notice } from "../../../base/diagnostics/notice.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
+import { isSame } from "../../../base/fields.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import { comparePair, type Difference } from "../difference.ts";
 import { isUnaccepted } from "../kind.ts";
 import type { LoadPlatform, TargetEntry } from "../platform.ts";

@@ -3,8 +3,8 @@
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
-import { roleNames } from "../../../compiler/catalog/products.ts";
-import type { IrPath } from "../../../compiler/model/origins.ts";
+import { roleNames } from "../../../catalog/products.ts";
+import type { IrPath } from "../../../ir/origins.ts";
 import { readEntrances } from "../access/entrances.ts";
 import {
   allPorts,

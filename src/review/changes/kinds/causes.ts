@@ -3,7 +3,7 @@
  * line. A statement is identified by its path in the compiled program (the IR).
  */
 
-import type { IrPath } from "../../../compiler/model/origins.ts";
+import type { IrPath } from "../../../ir/origins.ts";
 import { fieldLabels } from "../field-labels.ts";
 
 /**

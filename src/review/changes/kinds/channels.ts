@@ -1,8 +1,8 @@
 /** Finds changes of the number of channels, the topics of the message queue through which Milvus writes. */
 
-import { isAtLeast } from "../../../compiler/catalog/version.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { isAtLeast } from "../../../catalog/version.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 import { defineChange } from "../kind.ts";
 import { partsNamed } from "../subject.ts";
 import { findVersionChange, versionOf } from "./versions.ts";

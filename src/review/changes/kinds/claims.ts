@@ -4,10 +4,10 @@
  * etcd. Any other StatefulSet cannot change its PVCs, which refused.ts reports.
  */
 
-import { formatBytes, parseQuantity } from "../../../compiler/model/quantity.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
-import type { Mount, Workload } from "../../../compiler/read/view.ts";
+import { isSame } from "../../../base/fields.ts";
+import { formatBytes, parseQuantity } from "../../../ir/quantity.ts";
+import { isSameResolved } from "../../../view/value.ts";
+import type { Mount, Workload } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";

@@ -1,9 +1,9 @@
 /** Finds the changes to authentication and TLS, after which clients must connect differently. */
 
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import type { IrPath } from "../../../compiler/model/origins.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import type { IrPath } from "../../../ir/origins.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { topic } from "../subject.ts";

@@ -1,8 +1,9 @@
 /** Changes of the top-level `volumes` of a Compose file that keep the name and the device of a volume. */
+
+import { type Fields, fieldsOf, isSame } from "../../../base/fields.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { topic } from "../subject.ts";

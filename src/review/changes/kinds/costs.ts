@@ -1,10 +1,10 @@
 /** Finds the further costs of a change: less memory or CPU, and the unknown templates of another chart. */
 
-import { javaSizes, longDefaultOf } from "../../../compiler/catalog/stores/java.ts";
-import { formatBytes, formatCpu, parseQuantity } from "../../../compiler/model/quantity.ts";
-import type { Section } from "../../../compiler/read/kubernetes/section.ts";
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { javaSizes, longDefaultOf } from "../../../catalog/stores/java.ts";
+import { formatBytes, formatCpu, parseQuantity } from "../../../ir/quantity.ts";
+import type { Section } from "../../../view/kubernetes/section.ts";
+import { resolvedOf, type Value } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import { splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";

@@ -4,17 +4,17 @@
  */
 
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { isAtLeast } from "../../../compiler/catalog/version.ts";
-import type { IrPath } from "../../../compiler/model/origins.ts";
-import { changedNames, isSameDisk } from "../../../compiler/read/compare-stores.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
+import { isAtLeast } from "../../../catalog/version.ts";
+import type { IrPath } from "../../../ir/origins.ts";
+import { changedNames, isSameDisk } from "../../../view/compare-stores.ts";
+import { isSameResolved } from "../../../view/value.ts";
 import {
   type Disk,
   type Store,
   unreadClausesOf,
   type View,
   type Workload,
-} from "../../../compiler/read/view.ts";
+} from "../../../view/view.ts";
 import { upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";

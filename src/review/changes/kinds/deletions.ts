@@ -3,10 +3,10 @@
  * objects by Helm, Argo CD or Flux. A tool "prunes" when it deletes the objects that have left the files.
  */
 
-import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { neverPruned } from "../../../compiler/emit/kubernetes/objects.ts";
-import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { isSameResolved, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { neverPruned } from "../../../../targets/shared/kubernetes/objects.ts";
+import { fieldsOf, isSame } from "../../../base/fields.ts";
+import { normalizeKey } from "../../../catalog/configuration.ts";
+import { isSameResolved, resolvedOf, type Value } from "../../../view/value.ts";
 import { expirationKey } from "../harmless.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";

@@ -13,9 +13,9 @@ import {
   type Rival,
   rivalOf,
   sharedNetworksOf,
-} from "../../../compiler/read/shared-names.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Network, Store } from "../../../compiler/read/view.ts";
+} from "../../../view/shared-names.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Network, Store } from "../../../view/view.ts";
 import { defineChange } from "../kind.ts";
 import { type Comparison, checksData } from "../pair.ts";
 import { quoteObject } from "../sentences.ts";

@@ -1,17 +1,13 @@
 /** Changes of Milvus' resource groups, the sets of query nodes into which collections are loaded. */
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { counted } from "../../../base/text/lists.ts";
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import {
-  groupKeys,
-  milvusDefaultGroup,
-  withoutGroup,
-} from "../../../compiler/catalog/milvus/groups.ts";
-import { handoverRoles } from "../../../compiler/catalog/milvus/handover.ts";
-import { smallestShare } from "../../../compiler/catalog/sizing/copies.ts";
-import { byResourceGroup, loadDefault, resourceGroupOf } from "../../../compiler/read/groups.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import { groupKeys, milvusDefaultGroup, withoutGroup } from "../../../catalog/milvus/groups.ts";
+import { handoverRoles } from "../../../catalog/milvus/handover.ts";
+import { smallestShare } from "../../../catalog/sizing/copies.ts";
+import { byResourceGroup, loadDefault, resourceGroupOf } from "../../../view/groups.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { copiesOf } from "../room.ts";
 import { topic } from "../subject.ts";

@@ -1,7 +1,7 @@
 /** Changes for which applying the files is not enough, or does harm without another command. */
 
-import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { findUnsafeLogStore } from "../../../catalog/stores/woodpecker-log.ts";
+import type { Workload } from "../../../view/view.ts";
 import { namesOf } from "../components.ts";
 import { isSynced } from "../installers.ts";
 import { defineChange } from "../kind.ts";

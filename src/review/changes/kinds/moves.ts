@@ -1,8 +1,8 @@
 /** Words the changes after which Milvus uses another store, or another place in the same store. */
 
 import { counted, listed } from "../../../base/text/lists.ts";
-import { changedNames, isDiskOff } from "../../../compiler/read/compare-stores.ts";
-import type { Disk, Store } from "../../../compiler/read/view.ts";
+import { changedNames, isDiskOff } from "../../../view/compare-stores.ts";
+import type { Disk, Store } from "../../../view/view.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { labelOfName, replicaWord, shownStore, shownValue, withoutFileValues } from "../stores.ts";
 

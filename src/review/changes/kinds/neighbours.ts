@@ -1,12 +1,12 @@
 /** Changes that cut a neighbour off from its data. A neighbour is another service in Milvus' Compose project. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { onlySleeps } from "../../../compiler/read/cluster/commands.ts";
-import { get, type YamlFile } from "../../../compiler/read/node.ts";
-import { normalPath } from "../../../compiler/read/paths.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
 import { type Level, printPath } from "../../../compiler/syntax/edit.ts";
+import { onlySleeps } from "../../../view/cluster/commands.ts";
+import { get, type YamlFile } from "../../../view/node.ts";
+import { normalPath } from "../../../view/paths.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Mount, View, Workload } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { dataOf } from "../subject.ts";
 import { mayLocateData } from "../unread-parts.ts";

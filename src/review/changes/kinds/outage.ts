@@ -5,14 +5,14 @@
  */
 
 import { counted } from "../../../base/text/lists.ts";
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
-import { roleNames } from "../../../compiler/catalog/products.ts";
-import { seaweedLossOf } from "../../../compiler/catalog/stores/store-releases.ts";
-import { hasFeature, lineName } from "../../../compiler/catalog/version.ts";
-import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import { withoutGroup } from "../../../catalog/milvus/groups.ts";
+import { roleNames } from "../../../catalog/products.ts";
+import { seaweedLossOf } from "../../../catalog/stores/store-releases.ts";
+import { hasFeature, lineName } from "../../../catalog/version.ts";
+import { catalogVersion } from "../../../view/cluster/cluster.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { findCutOffServices, findLostAddresses, findRenamedService } from "../addresses.ts";
 import { optionalParts } from "../chart/pods.ts";
 import { type ComponentChange, changedReplicaCounts, namesOf } from "../components.ts";

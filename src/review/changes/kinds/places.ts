@@ -3,11 +3,11 @@
  * its namespace and release.
  */
 
+import { fieldsOf, isSame } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { isSameResolved, type Value } from "../../../compiler/read/value.ts";
-import type { Store } from "../../../compiler/read/view.ts";
 import { printPath } from "../../../compiler/syntax/edit.ts";
+import { isSameResolved, type Value } from "../../../view/value.ts";
+import type { Store } from "../../../view/view.ts";
 import { namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { type Comparison, placeNames } from "../pair.ts";

@@ -1,19 +1,14 @@
 /** Finds the protections that a change turns off. Going back to an old commit is enough to do that. */
 
 import { listed } from "../../../base/text/lists.ts";
-import { managementKeys } from "../../../compiler/catalog/keys/renamed.ts";
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
-import {
-  isAtLeast,
-  lineName,
-  lineOf,
-  managementSwitchOf,
-} from "../../../compiler/catalog/version.ts";
-import type { IrPath } from "../../../compiler/model/origins.ts";
-import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { managementKeys } from "../../../catalog/keys/renamed.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import { metricsPort } from "../../../catalog/milvus/roles.ts";
+import { isAtLeast, lineName, lineOf, managementSwitchOf } from "../../../catalog/version.ts";
+import type { IrPath } from "../../../ir/origins.ts";
+import { catalogVersion } from "../../../view/cluster/cluster.ts";
+import { currentText } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 import { isReachable } from "../access/table.ts";
 import { isSynced } from "../installers.ts";
 import { defineChange } from "../kind.ts";

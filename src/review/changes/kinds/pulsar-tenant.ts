@@ -5,7 +5,7 @@ import {
   firstWithPulsarTenant,
   ignoredPulsarKeys,
   ignoresPulsarTenant,
-} from "../../../compiler/catalog/milvus/pulsar-tenant.ts";
+} from "../../../catalog/milvus/pulsar-tenant.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { versionOf } from "./versions.ts";

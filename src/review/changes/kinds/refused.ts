@@ -1,14 +1,14 @@
 /** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
+import { changedPaths, fieldsOf, isSame } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { gitOpsToolIn } from "../../../compiler/model/gitops.ts";
-import type { IrPath } from "../../../compiler/model/origins.ts";
-import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { listRequiredSecrets, withoutOptional } from "../../../compiler/read/kubernetes/objects.ts";
-import { textAt } from "../../../compiler/read/node.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
-import { settingOf, storeKinds, type View, type Workload } from "../../../compiler/read/view.ts";
+import { gitOpsToolIn } from "../../../ir/gitops.ts";
+import type { IrPath } from "../../../ir/origins.ts";
+import { listRequiredSecrets, withoutOptional } from "../../../view/kubernetes/objects.ts";
+import { textAt } from "../../../view/node.ts";
+import { isSameResolved } from "../../../view/value.ts";
+import { settingOf, storeKinds, type View, type Workload } from "../../../view/view.ts";
 import type { ChartEdit } from "../chart/edits.ts";
 import { podOf, splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";

@@ -3,7 +3,7 @@
  * the tool's own settings and not only on what is deployed. So most have an empty `find`, and ../releases/
  * reports them.
  */
-import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
+import { gitOpsNames, gitOpsToolIn } from "../../../ir/gitops.ts";
 import { defineChange } from "../kind.ts";
 import { topic } from "../subject.ts";
 

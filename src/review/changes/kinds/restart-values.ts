@@ -1,7 +1,7 @@
 /** Lists what differs in the containers that a change replaces. */
 
-import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
-import { checkPrefix } from "../../../compiler/model/data-check.ts";
+import { healVariables } from "../../../catalog/stores/healing.ts";
+import { checkPrefix } from "../../../ir/data-check.ts";
 import type { ComponentChange } from "../components.ts";
 
 interface RestartValues {

@@ -4,14 +4,14 @@
  */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import { fieldsOf, isSame } from "../../../base/fields.ts";
 import { counted, listed } from "../../../base/text/lists.ts";
-import { isLikeMinio } from "../../../compiler/catalog/products.ts";
-import { areMatchingPeers, type Peer } from "../../../compiler/catalog/stores/minio-peers.ts";
-import { formatAmount, formatCpu } from "../../../compiler/model/quantity.ts";
-import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { itemsAt, textAt } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { isLikeMinio } from "../../../catalog/products.ts";
+import { areMatchingPeers, type Peer } from "../../../catalog/stores/minio-peers.ts";
+import { formatAmount, formatCpu } from "../../../ir/quantity.ts";
+import { itemsAt, textAt } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import { isStillPublished } from "../addresses.ts";
 import { type ComponentChange, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";

@@ -1,11 +1,11 @@
 /** New credentials of a deployed store. */
 
-import { findKey } from "../../../compiler/catalog/configuration.ts";
-import { isLikeMinio } from "../../../compiler/catalog/products.ts";
-import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
-import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
-import { isSameResolved, known } from "../../../compiler/read/value.ts";
-import { type Store, storeOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { findKey } from "../../../catalog/configuration.ts";
+import { isLikeMinio } from "../../../catalog/products.ts";
+import { findUnsafeLogStore } from "../../../catalog/stores/woodpecker-log.ts";
+import { catalogVersion } from "../../../view/cluster/cluster.ts";
+import { isSameResolved, known } from "../../../view/value.ts";
+import { type Store, storeOf, type View, type Workload } from "../../../view/view.ts";
 import { isReachable } from "../access/table.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";

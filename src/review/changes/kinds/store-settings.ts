@@ -1,16 +1,10 @@
 /** Finds new settings and images with which a store, such as etcd or MinIO, cannot use the data on its own disks. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { isSameFamily } from "../../../compiler/catalog/products.ts";
-import { etcdOption } from "../../../compiler/read/cluster/commands.ts";
-import {
-  currentText,
-  isSameResolved,
-  known,
-  resolvedOf,
-  type Value,
-} from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { isSameFamily } from "../../../catalog/products.ts";
+import { etcdOption } from "../../../view/cluster/commands.ts";
+import { currentText, isSameResolved, known, resolvedOf, type Value } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { findRenames } from "../renames.ts";

@@ -1,7 +1,7 @@
 /** Finds steps of Milvus about which the catalog has no facts: to a newer series, and from or to a pre-release. */
 
-import { isAtLeast, isNewerSeries, lineName } from "../../../compiler/catalog/version.ts";
-import { listPrereleases } from "../../../compiler/read/cluster/cluster.ts";
+import { isAtLeast, isNewerSeries, lineName } from "../../../catalog/version.ts";
+import { listPrereleases } from "../../../view/cluster/cluster.ts";
 import { defineChange } from "../kind.ts";
 import { allData } from "../subject.ts";
 import { exampleWithTag, findVersionChange, upgradeSource, versionOf } from "./versions.ts";

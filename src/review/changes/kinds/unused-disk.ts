@@ -1,7 +1,7 @@
 /** Says why a store will no longer find the data on one of its disks. */
 
-import { isSameResolved } from "../../../compiler/read/value.ts";
-import type { Disk } from "../../../compiler/read/view.ts";
+import { isSameResolved } from "../../../view/value.ts";
+import type { Disk } from "../../../view/view.ts";
 import { quoteObject } from "../sentences.ts";
 import { shownValue } from "../stores.ts";
 import { diskWord } from "./moves.ts";

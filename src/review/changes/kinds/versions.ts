@@ -3,23 +3,15 @@
  * is a release series of Milvus, such as 2.6.
  */
 
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import type { RoleName } from "../../../compiler/catalog/lines.ts";
-import { formatChangeBetween } from "../../../compiler/catalog/milvus/format-changes.ts";
-import {
-  riskOfImageChange,
-  storeReleaseSources,
-} from "../../../compiler/catalog/stores/store-releases.ts";
-import {
-  isAtLeast,
-  isNewerSeries,
-  lineName,
-  lineNamed,
-} from "../../../compiler/catalog/version.ts";
-import { versionOf as versionOfImage } from "../../../compiler/read/cluster/cluster.ts";
-import { isDiskOff } from "../../../compiler/read/compare-stores.ts";
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import { type Store, storeOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import type { RoleName } from "../../../catalog/lines.ts";
+import { formatChangeBetween } from "../../../catalog/milvus/format-changes.ts";
+import { riskOfImageChange, storeReleaseSources } from "../../../catalog/stores/store-releases.ts";
+import { isAtLeast, isNewerSeries, lineName, lineNamed } from "../../../catalog/version.ts";
+import { versionOf as versionOfImage } from "../../../view/cluster/cluster.ts";
+import { isDiskOff } from "../../../view/compare-stores.ts";
+import { resolvedOf, type Value } from "../../../view/value.ts";
+import { type Store, storeOf, type View, type Workload } from "../../../view/view.ts";
 import { namesOf } from "../components.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";

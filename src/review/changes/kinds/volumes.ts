@@ -3,11 +3,11 @@
  * "title" of an object is its kind and name, such as `PersistentVolume data`.
  */
 
+import { type Fields, fieldsOf, isSame } from "../../../base/fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
-import { isKustomization } from "../../../compiler/read/kubernetes/kustomize.ts";
-import { get } from "../../../compiler/read/node.ts";
-import type { Disk, View } from "../../../compiler/read/view.ts";
+import { isKustomization } from "../../../view/kubernetes/kustomize.ts";
+import { get } from "../../../view/node.ts";
+import type { Disk, View } from "../../../view/view.ts";
 import { selectsNode } from "../harmless.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";

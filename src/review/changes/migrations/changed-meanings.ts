@@ -2,9 +2,9 @@
 import { diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { findLine, isAtLeast } from "../../../compiler/catalog/version.ts";
-import { allowancePath, type Resolved } from "../../../compiler/model/origins.ts";
+import { findLine, isAtLeast } from "../../../catalog/version.ts";
 import { type Level, printPath } from "../../../compiler/syntax/edit.ts";
+import { allowancePath, type Resolved } from "../../../ir/origins.ts";
 import { allowanceKey, allowancesInHeader } from "../allow.ts";
 import { changeCodes } from "../diagnostics.ts";
 import { asSentence } from "../sentences.ts";

@@ -1,13 +1,13 @@
 /** Pins for the disks that `workload` derives, which are large enough for the first load since release 0.20. */
-import { isSameFamily, productOf } from "../../../compiler/catalog/products.ts";
-import { valuesOf } from "../../../compiler/catalog/sizing/copies.ts";
-import { demandOf, leastDiskForFiles, sizeRole } from "../../../compiler/catalog/sizing/derive.ts";
-import { estimateStore, leastDiskOf } from "../../../compiler/catalog/sizing/disks.ts";
-import { storeFootprintOf } from "../../../compiler/catalog/sizing/footprint.ts";
-import { standaloneDiskBytes } from "../../../compiler/catalog/sizing/roles.ts";
-import { formatBytes } from "../../../compiler/model/quantity.ts";
-import { workloadsOf } from "../../../compiler/model/queries.ts";
+import { isSameFamily, productOf } from "../../../catalog/products.ts";
+import { valuesOf } from "../../../catalog/sizing/copies.ts";
+import { demandOf, leastDiskForFiles, sizeRole } from "../../../catalog/sizing/derive.ts";
+import { estimateStore, leastDiskOf } from "../../../catalog/sizing/disks.ts";
+import { storeFootprintOf } from "../../../catalog/sizing/footprint.ts";
+import { standaloneDiskBytes } from "../../../catalog/sizing/roles.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
+import { formatBytes } from "../../../ir/quantity.ts";
+import { workloadsOf } from "../../../ir/queries.ts";
 import type { MigratedCluster, Pin } from "./pin.ts";
 
 /** Keeps the size of the sizing tool. The volumes of a Compose project have no size. */

@@ -1,13 +1,13 @@
 /** Finds the pins for a cluster that milvusc 0.1 has built. Their values are read from the old files. */
 
-import { isSameFamily } from "../../../compiler/catalog/products.ts";
-import { formatBytes, formatCpu } from "../../../compiler/model/quantity.ts";
-import { totalBytes } from "../../../compiler/model/queries.ts";
-import type { Component, Deployment } from "../../../compiler/model/schema.ts";
-import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { fieldsOf, listOf } from "../../../base/fields.ts";
+import { isSameFamily } from "../../../catalog/products.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
+import { formatBytes, formatCpu } from "../../../ir/quantity.ts";
+import { totalBytes } from "../../../ir/queries.ts";
+import type { Component, Deployment } from "../../../ir/schema.ts";
+import type { Workload } from "../../../view/view.ts";
 import { claimedBytes } from "../stores.ts";
 import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 

@@ -1,25 +1,21 @@
 /** Finds the pins for the access that earlier releases gave by default, so that an update cuts no client off. */
 
-import { hasDatabase } from "../../../compiler/catalog/components/attu.ts";
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import {
-  firstManagementSwitch,
-  isAtLeast,
-  managementSwitchOf,
-} from "../../../compiler/catalog/version.ts";
-import { clientPublications, dependencyOf, isKubernetes } from "../../../compiler/model/queries.ts";
-import { admitsOnlyNamespace } from "../../../compiler/model/reach.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf } from "../../../compiler/read/view.ts";
-import { exposedStore } from "../../../compiler/rules/ports/exposed-store.ts";
-import { defaultRootPassword } from "../../../compiler/rules/security/default-root-password.ts";
-import { exposedConsole } from "../../../compiler/rules/security/exposed-console.ts";
-import { missingAuthorization } from "../../../compiler/rules/security/missing-authorization.ts";
-import { unclaimedAttu } from "../../../compiler/rules/security/unclaimed-attu.ts";
+import { defaultRootPassword } from "../../../advice/rules/security/default-root-password.ts";
+import { exposedConsole } from "../../../advice/rules/security/exposed-console.ts";
+import { missingAuthorization } from "../../../advice/rules/security/missing-authorization.ts";
+import { unclaimedAttu } from "../../../advice/rules/security/unclaimed-attu.ts";
+import { hasDatabase } from "../../../catalog/components/attu.ts";
+import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { firstManagementSwitch, isAtLeast, managementSwitchOf } from "../../../catalog/version.ts";
+import { exposedStore } from "../../../compiler/passes/ports/exposed-store.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
+import { clientPublications, dependencyOf, isKubernetes } from "../../../ir/queries.ts";
+import { admitsOnlyNamespace } from "../../../ir/reach.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { settingOf } from "../../../view/view.ts";
 import type { Grant } from "../access/grants.ts";
 import { readGrants } from "../access/table.ts";
 import { errorsOf, isDefault, type MigratedCluster, type Pin } from "./pin.ts";

@@ -4,12 +4,12 @@
  * that accepts a risk ends with `not-inherited`, so that new children of the cluster get the safe default.
  */
 import type { SourceFile } from "../../../base/text/source.ts";
-import type { Target } from "../../../compiler/emit/target.ts";
-import type { IrPath, Resolved } from "../../../compiler/model/origins.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import type { Rule } from "../../../compiler/rules/rule.ts";
+import type { Rule } from "../../../compiler/passes/rule.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
+import type { Target } from "../../../compiler/target.ts";
+import type { IrPath, Resolved } from "../../../ir/origins.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import type { View } from "../../../view/view.ts";
 
 export interface Pin {
   /** The statement with the blocks around it, such as `[["storage etcd"], ["disk", "5Gi"]]`. */

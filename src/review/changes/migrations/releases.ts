@@ -1,7 +1,8 @@
 /** Tells from the header of a generated file whether it may need pins. Every build asks this, so it loads little. */
-import { isAtLeast } from "../../../compiler/catalog/version.ts";
-import { isFormat1, type Stamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+
+import { isFormat1, type Stamp } from "../../../../targets/shared/stamp.ts";
+import { isAtLeast } from "../../../catalog/version.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 
 /** The newest release that has a row in `changedMeanings`. */
 export const lastChangeOfMeaning = "0.20.0";

@@ -1,12 +1,13 @@
 /** Pins for the setups that release 0.20 refuses unless the cluster file states them. They change no container. */
-import { isKubernetes } from "../../../compiler/model/queries.ts";
-import { conflictingObjects } from "../../../compiler/rules/storage/conflicting-objects.ts";
-import { duplicateProject } from "../../../compiler/rules/storage/duplicate-project.ts";
-import { missingBackupKeys } from "../../../compiler/rules/storage/missing-backup-keys.ts";
+
+import { conflictingObjects } from "../../../advice/rules/storage/conflicting-objects.ts";
+import { duplicateProject } from "../../../advice/rules/storage/duplicate-project.ts";
+import { missingBackupKeys } from "../../../advice/rules/storage/missing-backup-keys.ts";
 import {
   backupScheduleOf,
   unscheduledBackup,
-} from "../../../compiler/rules/storage/unscheduled-backup.ts";
+} from "../../../advice/rules/storage/unscheduled-backup.ts";
+import { isKubernetes } from "../../../ir/queries.ts";
 import { errorsOf, type MigratedCluster, type Pin } from "./pin.ts";
 
 export function requiredStatementPins(cluster: MigratedCluster): readonly Pin[] {

@@ -1,14 +1,15 @@
 /** Pins for the store defaults that changed in releases 0.19 and 0.20. */
-import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
-import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
-import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
-import { authorityPath } from "../../../compiler/catalog/variables.ts";
-import { dependencyOf, externalOf } from "../../../compiler/model/queries.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, storeOf } from "../../../compiler/read/view.ts";
-import { listUnchosenSettings } from "../../../compiler/rules/survival/missing-store-choice.ts";
+
+import { listUnchosenSettings } from "../../../advice/rules/survival/missing-store-choice.ts";
+import { authorityKey } from "../../../catalog/components/cloud-stores.ts";
+import { imageOf, releaseOf } from "../../../catalog/images.ts";
+import { findUnsafeLogStore } from "../../../catalog/stores/woodpecker-log.ts";
+import { authorityPath } from "../../../catalog/variables.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
+import { dependencyOf, externalOf } from "../../../ir/queries.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { settingOf, storeOf } from "../../../view/view.ts";
 import { findDefaultChart } from "../chart/release.ts";
 import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 

@@ -1,11 +1,11 @@
 /** Stops a build that may cut off clients, if there are no earlier files that would show it. */
 import { diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import type { Target } from "../../../compiler/emit/target.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { clientPublications, isKubernetes } from "../../../compiler/model/queries.ts";
-import { admitsOnlyNamespace } from "../../../compiler/model/reach.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import type { Target } from "../../../compiler/target.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { clientPublications, isKubernetes } from "../../../ir/queries.ts";
+import { admitsOnlyNamespace } from "../../../ir/reach.ts";
 import { changeCodes } from "../diagnostics.ts";
 import { acceptsNewDefaults } from "./changed-meanings.ts";
 

@@ -1,10 +1,10 @@
 /** What a job on Compose tells the shell functions of this folder, and the lock for commands without them. */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { chooseProfiles } from "../../../compiler/project/profiles.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { chooseProfiles } from "../../../view/project/profiles.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { type Commands, refuse } from "../../changes/shell.ts";
 
 /** Returns the variables that the shell functions read: the image for helpers, Milvus' service, and its profiles. */

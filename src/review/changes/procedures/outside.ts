@@ -1,7 +1,7 @@
 /** A move on Compose goes from one emitted file to another. This finds the places of data that neither file names. */
 import { listed } from "../../../base/text/lists.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Disk, View } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Disk, View } from "../../../view/view.ts";
 import type { ClusterView, Comparison } from "../pair.ts";
 import type { Step } from "../step.ts";
 import { mainFileHash } from "./compose-variables.ts";

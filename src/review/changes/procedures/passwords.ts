@@ -1,5 +1,5 @@
 import { pathWord } from "../../../base/text/shell.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import type { View } from "../../../view/view.ts";
 import type { Commands } from "../../changes/shell.ts";
 
 /** Returns ` -f FILE` for a Helm command. Without the file, the chart would render empty or default passwords. */

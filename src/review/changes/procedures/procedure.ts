@@ -4,9 +4,9 @@
  * change in two, or to restore a backup into a new cluster.
  */
 
-import { isKubernetes } from "../../../compiler/model/queries.ts";
-import { currentText, isSameResolved } from "../../../compiler/read/value.ts";
-import type { Store, View } from "../../../compiler/read/view.ts";
+import { isKubernetes } from "../../../ir/queries.ts";
+import { currentText, isSameResolved } from "../../../view/value.ts";
+import type { Store, View } from "../../../view/view.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { seriesUpgrade } from "../kinds/versions.ts";

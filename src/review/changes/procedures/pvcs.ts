@@ -4,9 +4,9 @@
  */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { parseQuantity } from "../../../compiler/model/quantity.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
-import type { Mount, Workload } from "../../../compiler/read/view.ts";
+import { parseQuantity } from "../../../ir/quantity.ts";
+import { isSameResolved } from "../../../view/value.ts";
+import type { Mount, Workload } from "../../../view/view.ts";
 import { canApply } from "../installers.ts";
 import type { Change } from "../kind.ts";
 import type { Comparison } from "../pair.ts";

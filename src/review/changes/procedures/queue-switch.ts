@@ -3,17 +3,12 @@
  * file decides whether a change can be made that way, and writes the instructions.
  */
 
-import { isTrue } from "../../../compiler/catalog/keys/values.ts";
-import type { ManagementSwitch } from "../../../compiler/catalog/lines.ts";
-import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
-import {
-  hasFeature,
-  lineName,
-  lineNamed,
-  managementSwitchOf,
-} from "../../../compiler/catalog/version.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../compiler/read/view.ts";
+import { isTrue } from "../../../catalog/keys/values.ts";
+import type { ManagementSwitch } from "../../../catalog/lines.ts";
+import { metricsPort } from "../../../catalog/milvus/roles.ts";
+import { hasFeature, lineName, lineNamed, managementSwitchOf } from "../../../catalog/version.ts";
+import { currentText } from "../../../view/value.ts";
+import { settingOf, type View } from "../../../view/view.ts";
 import { versionOf } from "../kinds/versions.ts";
 import { type Comparison, checksData } from "../pair.ts";
 import type { Platform } from "../platform.ts";

@@ -1,5 +1,5 @@
 /** The commands that bring Milvus' data back from another project's store. */
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
 import { doubtfulStoresOf } from "../kinds/foreign-stores.ts";
 import type { Comparison } from "../pair.ts";
 import type { ForeignStore, Platform } from "../platform.ts";

@@ -1,7 +1,7 @@
 /** How to stop a cluster that the new files no longer have, and how to delete its data. */
 
-import { applicationAbove } from "../../../compiler/project/search.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
+import { isSameResolved } from "../../../view/value.ts";
+import { applicationAbove } from "../../includers/search.ts";
 import type { Difference } from "../difference.ts";
 import { type Snapshot, sideOf } from "../files/snapshot.ts";
 import type { LoadPlatform } from "../platform.ts";

@@ -4,9 +4,9 @@
  */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { Value } from "../../../compiler/read/value.ts";
-import type { Store, View, Workload } from "../../../compiler/read/view.ts";
+import { get, textAt, type YamlNode } from "../../../view/node.ts";
+import type { Value } from "../../../view/value.ts";
+import type { Store, View, Workload } from "../../../view/view.ts";
 
 export interface ChartClaim {
   readonly name: Value;

@@ -10,9 +10,9 @@ import {
   type Notice,
   uniqueNotices,
 } from "../../../base/diagnostics/notice.ts";
+import { isSame } from "../../../base/fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
 import {
   bodyOf,
   cascadeOf,
@@ -22,7 +22,7 @@ import {
   serverOf,
   syncOptionOf,
   type ToolObject,
-} from "../../../compiler/read/kubernetes/tool-object.ts";
+} from "../../../view/kubernetes/tool-object.ts";
 import {
   entriesAt,
   flagAt,
@@ -31,7 +31,7 @@ import {
   spanOfNode,
   textAt,
   type YamlNode,
-} from "../../../compiler/read/node.ts";
+} from "../../../view/node.ts";
 import { changeOf } from "../compare.ts";
 import type { Change, FoundChange } from "../kind.ts";
 import { unknownData } from "../kinds/data.ts";

@@ -5,7 +5,7 @@
  */
 
 import { listed } from "../../../base/text/lists.ts";
-import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
+import type { Installation } from "../../../view/kubernetes/embedded.ts";
 import {
   bodyOf,
   cascadeOf,
@@ -17,9 +17,9 @@ import {
   serverOf,
   syncOptionOf,
   type ToolObject,
-} from "../../../compiler/read/kubernetes/tool-object.ts";
-import { get, textAt } from "../../../compiler/read/node.ts";
-import { isSameResolved } from "../../../compiler/read/value.ts";
+} from "../../../view/kubernetes/tool-object.ts";
+import { get, textAt } from "../../../view/node.ts";
+import { isSameResolved } from "../../../view/value.ts";
 import { changeOf } from "../compare.ts";
 import { type Change, ranks } from "../kind.ts";
 import { recreatedStore } from "../kinds/data.ts";

@@ -1,9 +1,9 @@
 /** Reads the time to stop that the `postRenderers` of a HelmRelease surely give a role. */
 
-import { fullName } from "../../../compiler/read/kubernetes/subcharts.ts";
-import { documentsInside } from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { fullName } from "../../../view/kubernetes/subcharts.ts";
+import { documentsInside } from "../../../view/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 
 const gracePath = ["spec", "template", "spec", "terminationGracePeriodSeconds"];
 

@@ -1,6 +1,6 @@
 /** Finds the objects of Argo CD or Flux on both sides of a comparison, and adds what the tool does. */
 
-import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
+import type { Installation } from "../../../view/kubernetes/embedded.ts";
 import { type Snapshot, treesOf } from "../files/snapshot.ts";
 import type { Change } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
@@ -25,7 +25,7 @@ export async function judgeRelease(
 async function findInstallation({ found, files }: Snapshot): Promise<Installation | undefined> {
   if (found) return found.release?.installation;
 
-  const { releasesIn } = await import("../../../compiler/read/find/charts.ts");
+  const { releasesIn } = await import("../../../view/find/charts.ts");
   const releases = (await treesOf(files)).value.flatMap((file) => releasesIn(file));
   return releases.find(({ installation }) => installation?.object)?.installation;
 }

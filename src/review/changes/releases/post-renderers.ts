@@ -1,10 +1,10 @@
 /** Judges an edit of the patches in `postRenderers` of a HelmRelease. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
-import { documentsInside, type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { isSame } from "../../../base/fields.ts";
+import type { Installation } from "../../../view/kubernetes/embedded.ts";
+import { documentsInside, type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import type { ObjectEdits } from "./edits.ts";
 
 const notice = defineNotices({

@@ -1,11 +1,11 @@
 /** How a sync of Argo CD or Flux differs from the commands in the header of the emitted files. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
-import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
-import { isArgo } from "../../../compiler/read/kubernetes/tool-object.ts";
-import { get, textAt } from "../../../compiler/read/node.ts";
+import { isSame } from "../../../base/fields.ts";
+import { gitOpsNames, gitOpsToolIn } from "../../../ir/gitops.ts";
+import type { Installation } from "../../../view/kubernetes/embedded.ts";
+import { isArgo } from "../../../view/kubernetes/tool-object.ts";
+import { get, textAt } from "../../../view/node.ts";
 import { changeOf } from "../compare.ts";
 import type { Change } from "../kind.ts";
 import { addedMembers } from "../kinds/members.ts";

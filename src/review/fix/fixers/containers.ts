@@ -1,11 +1,12 @@
 /** Gives a container of a manifest another image. */
+
+import { overlapsInUpdate } from "../../../advice/rules/containers/overlapping-update.ts";
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { siloImage } from "../../../compiler/catalog/stores/withdrawn-images.ts";
-import type { PulledImage } from "../../../compiler/read/images.ts";
-import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { overlapsInUpdate } from "../../../compiler/rules/containers/overlapping-update.ts";
+import { siloImage } from "../../../catalog/stores/withdrawn-images.ts";
+import type { PulledImage } from "../../../view/images.ts";
+import { get, itemsAt, textAt } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
 import { replaceWithin, Unfixable } from "../editor.ts";
 import { type FieldEdit, refuseVariable, setEntries } from "../fixer.ts";
 

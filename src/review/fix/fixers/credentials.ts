@@ -1,10 +1,11 @@
 /** Gives Milvus the login of the MinIO beside it. MinIO stays as it is, because other clients may use its login. */
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { serverCredential } from "../../../compiler/read/cluster/object-servers.ts";
-import { get, textAt } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { type Store, storeOf, type Workload } from "../../../compiler/read/view.ts";
-import { namesOf } from "../../../compiler/rules/view-queries.ts";
+
+import { namesOf } from "../../../advice/rules/view-queries.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { serverCredential } from "../../../view/cluster/object-servers.ts";
+import { get, textAt } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import { type Store, storeOf, type Workload } from "../../../view/view.ts";
 import { noCaution, Unfixable } from "../editor.ts";
 import { type Fixer, layersOf } from "../fixer.ts";
 import { addVariables } from "./settings.ts";

@@ -1,27 +1,27 @@
+import { probesOf } from "../../../advice/rules/containers/probes.ts";
+import { listeningOf } from "../../../advice/rules/listening.ts";
+import { namesOf, serversOf } from "../../../advice/rules/view-queries.ts";
+import type { LintContext } from "../../../advice/rules/yaml.ts";
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
-import { etcdHealth } from "../../../compiler/catalog/components/etcd.ts";
+import { etcdHealth } from "../../../catalog/components/etcd.ts";
 import {
   checkByRelease,
   checkWithCurlOrClient,
   minioHealth,
-} from "../../../compiler/catalog/components/minio.ts";
-import { originOf } from "../../../compiler/catalog/image-traits.ts";
-import { isReleaseAtLeast, releaseOf } from "../../../compiler/catalog/images.ts";
-import { milvusHealth } from "../../../compiler/catalog/milvus/milvus.ts";
-import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { objectPort } from "../../../compiler/catalog/stores/object-stores.ts";
-import { hasRelease } from "../../../compiler/catalog/stores/store-releases.ts";
-import { stableVersion } from "../../../compiler/catalog/version.ts";
-import { parseDuration } from "../../../compiler/model/quantity.ts";
-import type { Health } from "../../../compiler/model/schema.ts";
-import { etcdOption, flagOf } from "../../../compiler/read/cluster/commands.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import { settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
-import { probesOf } from "../../../compiler/rules/containers/probes.ts";
-import { listeningOf } from "../../../compiler/rules/listening.ts";
-import { namesOf, serversOf } from "../../../compiler/rules/view-queries.ts";
-import type { LintContext } from "../../../compiler/rules/yaml.ts";
+} from "../../../catalog/components/minio.ts";
+import { originOf } from "../../../catalog/image-traits.ts";
+import { isReleaseAtLeast, releaseOf } from "../../../catalog/images.ts";
+import { milvusHealth } from "../../../catalog/milvus/milvus.ts";
+import { metricsPort } from "../../../catalog/milvus/roles.ts";
+import { objectPort } from "../../../catalog/stores/object-stores.ts";
+import { hasRelease } from "../../../catalog/stores/store-releases.ts";
+import { stableVersion } from "../../../catalog/version.ts";
+import { parseDuration } from "../../../ir/quantity.ts";
+import type { Health } from "../../../ir/schema.ts";
+import { etcdOption, flagOf } from "../../../view/cluster/commands.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import { settingOf, type View, type Workload } from "../../../view/view.ts";
 import { addEntries, listToMap, noCaution, Unfixable } from "../editor.ts";
 import {
   documentsOf,

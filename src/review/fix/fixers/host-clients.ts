@@ -1,13 +1,13 @@
 /** Finds containers that may connect through a host port. They cannot reach the host's loopback address. */
 
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
-import { get } from "../../../compiler/read/node.ts";
-import { currentText, resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { Port, View, Workload } from "../../../compiler/read/view.ts";
-import { databaseImage } from "../../../compiler/rules/addresses/clients.ts";
-import { listeningOf } from "../../../compiler/rules/listening.ts";
-import type { LintContext } from "../../../compiler/rules/yaml.ts";
+import { databaseImage } from "../../../advice/rules/addresses/clients.ts";
+import { listeningOf } from "../../../advice/rules/listening.ts";
+import type { LintContext } from "../../../advice/rules/yaml.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { isOwnHost } from "../../../ir/hosts.ts";
+import { get } from "../../../view/node.ts";
+import { currentText, resolvedOf, type Value } from "../../../view/value.ts";
+import type { Port, View, Workload } from "../../../view/view.ts";
 import { Unfixable } from "../editor.ts";
 
 type NamedValue = readonly [name: string, value: Value];

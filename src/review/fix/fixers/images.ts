@@ -1,11 +1,11 @@
 /** Other images: a patch release of Milvus, and the Attu that fits. */
-import { imageOf, isPlainRelease, releaseOf } from "../../../compiler/catalog/images.ts";
-import { formatChangeBetween } from "../../../compiler/catalog/milvus/format-changes.ts";
-import { lineName, lineOf, vulnerabilitiesOf } from "../../../compiler/catalog/version.ts";
-import { findOwnerJobs } from "../../../compiler/read/cluster/owner-jobs.ts";
-import { get, textAt } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { imageOf, isPlainRelease, releaseOf } from "../../../catalog/images.ts";
+import { formatChangeBetween } from "../../../catalog/milvus/format-changes.ts";
+import { lineName, lineOf, vulnerabilitiesOf } from "../../../catalog/version.ts";
+import { findOwnerJobs } from "../../../view/cluster/owner-jobs.ts";
+import { get, textAt } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { type NewEntries, noCaution, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,

@@ -1,13 +1,14 @@
 /** Closes the ports of stores, consoles and metrics to other hosts. */
+
+import { namesOf } from "../../../advice/rules/view-queries.ts";
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
+import { isSame } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { entriesAt, get, itemsAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Port, Workload } from "../../../compiler/read/view.ts";
-import { namesOf } from "../../../compiler/rules/view-queries.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import { entriesAt, get, itemsAt, type YamlNode } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Port, Workload } from "../../../view/view.ts";
 import { noCaution, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,

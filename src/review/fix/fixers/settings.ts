@@ -1,13 +1,14 @@
 /** Restart policies, and the settings of etcd. */
+
+import { listeningOf } from "../../../advice/rules/listening.ts";
+import { namesOf } from "../../../advice/rules/view-queries.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { etcdCompaction } from "../../../compiler/catalog/components/etcd.ts";
-import { defaultRestart } from "../../../compiler/catalog/processes.ts";
-import { etcdOption } from "../../../compiler/read/cluster/commands.ts";
-import { get, leavesOf } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
-import { listeningOf } from "../../../compiler/rules/listening.ts";
-import { namesOf } from "../../../compiler/rules/view-queries.ts";
+import { etcdCompaction } from "../../../catalog/components/etcd.ts";
+import { defaultRestart } from "../../../catalog/processes.ts";
+import { etcdOption } from "../../../view/cluster/commands.ts";
+import { get, leavesOf } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { isShortLived } from "../../check/minor.ts";
 import { addItems, noCaution, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {

@@ -1,18 +1,19 @@
 /** Chooses the image that takes the place of a withdrawn one, and says what the change risks. */
-import { firstSiloOperator } from "../../../compiler/catalog/charts/silo.ts";
-import { originOf } from "../../../compiler/catalog/image-traits.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
+
+import { membersOf } from "../../../advice/rules/view-queries.ts";
+import { firstSiloOperator } from "../../../catalog/charts/silo.ts";
+import { originOf } from "../../../catalog/image-traits.ts";
+import { releaseOf } from "../../../catalog/images.ts";
 import {
   describeDataRisk,
   hasOldFormat,
   isClientImage,
   isSameRelease,
   siloImage,
-} from "../../../compiler/catalog/stores/withdrawn-images.ts";
-import { isLasting } from "../../../compiler/read/cluster/disks.ts";
-import { findSuccessor, type WithdrawnImage } from "../../../compiler/read/images.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { membersOf } from "../../../compiler/rules/view-queries.ts";
+} from "../../../catalog/stores/withdrawn-images.ts";
+import { isLasting } from "../../../view/cluster/disks.ts";
+import { findSuccessor, type WithdrawnImage } from "../../../view/images.ts";
+import type { View } from "../../../view/view.ts";
 import { noCaution, Unfixable } from "../editor.ts";
 
 const nameTheChart = "pass your version (shown by `helm list`) with `--chart VERSION`";

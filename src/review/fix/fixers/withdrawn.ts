@@ -1,20 +1,20 @@
 /** Replaces a withdrawn image, of the cluster or of another service in its project. */
 
-import { originOf } from "../../../compiler/catalog/image-traits.ts";
-import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { hasRelease } from "../../../compiler/catalog/stores/store-releases.ts";
+import { overlapsInUpdate } from "../../../advice/rules/containers/overlapping-update.ts";
+import { namesOf } from "../../../advice/rules/view-queries.ts";
+import { originOf } from "../../../catalog/image-traits.ts";
+import { releaseOf } from "../../../catalog/images.ts";
+import { hasRelease } from "../../../catalog/stores/store-releases.ts";
 import {
   formerClientCommands,
   isClientImage,
   siloClientImage,
   siloImage,
-} from "../../../compiler/catalog/stores/withdrawn-images.ts";
-import { listWithdrawnImages, type WithdrawnImage } from "../../../compiler/read/images.ts";
-import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
-import { overlapsInUpdate } from "../../../compiler/rules/containers/overlapping-update.ts";
-import { namesOf } from "../../../compiler/rules/view-queries.ts";
+} from "../../../catalog/stores/withdrawn-images.ts";
+import { listWithdrawnImages, type WithdrawnImage } from "../../../view/images.ts";
+import { get, itemsAt, textAt } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { Unfixable } from "../editor.ts";
 import { type FieldEdit, type Fixer, isSameSpan } from "../fixer.ts";
 import { refuseLostNeighbour } from "../guards.ts";

@@ -3,11 +3,11 @@
  * It also writes the `git restore` command that brings them back.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { type History, index, type Revision } from "../../../base/host/git-history.ts";
 import { type Files, type Host, HostError } from "../../../base/host/host.ts";
 import { pathWord } from "../../../base/text/shell.ts";
-import { stepsFileName } from "../../../compiler/emit/artifact.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { stepsFileName } from "../../../compiler/artifact.ts";
 import { isYamlName } from "../../repository/files/folders.ts";
 import { filesInMemory } from "../../repository/files/memory.ts";
 import { isInside } from "../../repository/files/sources.ts";

@@ -3,13 +3,13 @@
  * stamp: a header that names its program, cluster and target.
  */
 
+import { mainFiles, readStamp, type Stamp } from "../../../../targets/shared/stamp.ts";
 import { type FolderEntries, listEntries } from "../../../base/host/entries.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
-import { mainFiles, readStamp, type Stamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { isComposePart } from "../../../compiler/model/service-names.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { isComposePart } from "../../../ir/service-names.ts";
 import { isYamlName } from "../../repository/files/folders.ts";
 import { contentOf, skippedFolders } from "../../repository/files/sources.ts";
 import { fileOf, fromHere } from "../destinations.ts";

@@ -5,7 +5,7 @@
 
 import { type History, openHistory } from "../../../base/host/git-history.ts";
 import type { Host } from "../../../base/host/host.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import { contentOf, isInside, standardInput } from "../../repository/files/sources.ts";
 import { fileOf, realFolder } from "../destinations.ts";
 import { programOf } from "../file-states.ts";

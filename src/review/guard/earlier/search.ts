@@ -4,6 +4,7 @@
  * would make a running cluster seem new, and a change that loses its data would pass.
  */
 
+import { mainFiles, readStamp } from "../../../../targets/shared/stamp.ts";
 import {
   type History,
   index,
@@ -12,7 +13,6 @@ import {
 } from "../../../base/host/git-history.ts";
 import { type Host, HostError } from "../../../base/host/host.ts";
 import { createCache, once } from "../../../base/text/once.ts";
-import { mainFiles, readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Snapshot } from "../../changes/files/snapshot.ts";
 import { folderText } from "../../repository/files/folders.ts";
 import { contentOf, isInside, standardInput } from "../../repository/files/sources.ts";

@@ -5,9 +5,9 @@
 
 import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { projectOf } from "../../../compiler/model/target-settings.ts";
-import { backedPlacesOf } from "../../../compiler/model/volume-options.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { projectOf } from "../../../ir/target-settings.ts";
+import { backedPlacesOf } from "../../../ir/volume-options.ts";
 import { destinationsOf, outLine, placeText } from "../destinations.ts";
 import {
   type EmittedFiles,

@@ -2,7 +2,7 @@ import type { Host } from "../../../base/host/host.ts";
 import { commonFolder, followLinks, staysInside } from "../../../base/host/paths.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { outOf } from "../../../compiler/model/target-settings.ts";
+import { outOf } from "../../../ir/target-settings.ts";
 import type { Sources } from "../../repository/files/sources.ts";
 import {
   type Destination,

@@ -11,7 +11,7 @@ import {
 } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
-import { outOf } from "../../../compiler/model/target-settings.ts";
+import { outOf } from "../../../ir/target-settings.ts";
 import { folderText } from "../../repository/files/folders.ts";
 import {
   type Destination,

@@ -3,12 +3,12 @@
  * one. The message offers three ways on: keep the old folder, move the files with their data, or build a new cluster.
  */
 
+import { composeUp, printAction } from "../../../../targets/shared/steps.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
-import { composeUp, printAction } from "../../../compiler/emit/steps.ts";
-import { overrideNames } from "../../../compiler/project/names.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { overrideNames } from "../../../catalog/compose-files.ts";
+import { currentText } from "../../../view/value.ts";
 import { sideOf } from "../../changes/files/snapshot.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
 import { isUnaccepted } from "../../changes/kind.ts";

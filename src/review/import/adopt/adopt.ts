@@ -1,14 +1,14 @@
 /** The import of Helm values and of the operator's resource: the program emits what the user has, or there is none. */
 
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
-import { userFilePath } from "../../../compiler/model/own-values.ts";
-import type { OwnValues } from "../../../compiler/model/schema.ts";
-import { isSamePath, keyText, withValue } from "../../../compiler/model/value-keys.ts";
-import { get } from "../../../compiler/read/node.ts";
-import { ownValuesOf } from "../../../compiler/read/own-values.ts";
-import { isPlaceholder } from "../../../compiler/read/passwords.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { userFilePath } from "../../../ir/own-values.ts";
+import type { OwnValues } from "../../../ir/schema.ts";
+import { isSamePath, keyText, withValue } from "../../../ir/value-keys.ts";
+import { get } from "../../../view/node.ts";
+import { ownValuesOf } from "../../../view/own-values.ts";
+import { isPlaceholder } from "../../../view/passwords.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import { buildCommand } from "../../changes/shell.ts";
 import { decompile } from "../decompile.ts";
 import type { Obstacle } from "../draft.ts";

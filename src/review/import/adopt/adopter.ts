@@ -1,7 +1,7 @@
 /** What Helm and the operator add to an import that changes nothing. */
 
-import type { ValueMap } from "../../../compiler/model/value-keys.ts";
-import type { Given, View } from "../../../compiler/read/view.ts";
+import type { ValueMap } from "../../../ir/value-keys.ts";
+import type { Given, View } from "../../../view/view.ts";
 import type { Commands } from "../../changes/shell.ts";
 import type { Dialect, Obstacle } from "../draft.ts";
 import type { LeafTest } from "./compare.ts";

@@ -4,16 +4,10 @@ import { hideSecrets } from "../../../base/diagnostics/secrets/hide.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { placeAt } from "../../../base/text/lines.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../../base/text/source.ts";
-import {
-  isWithin,
-  type KeyPath,
-  keyText,
-  type ValueMap,
-  valueAt,
-} from "../../../compiler/model/value-keys.ts";
-import { entriesAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { commentsIn } from "../../../compiler/read/yaml.ts";
+import { isWithin, type KeyPath, keyText, type ValueMap, valueAt } from "../../../ir/value-keys.ts";
+import { entriesAt, type YamlNode } from "../../../view/node.ts";
+import type { View } from "../../../view/view.ts";
+import { commentsIn } from "../../../view/yaml.ts";
 import type { Statement } from "../statement.ts";
 
 /** Lines of comments that follow each other, or one at the end of a line. */

@@ -1,11 +1,6 @@
 /** Compares the user's values with the emitted ones, apart from those that may be left out. */
-import { isSameValue } from "../../../compiler/emit/own-values/leaves.ts";
-import {
-  isValueMap,
-  type KeyPath,
-  type ValueMap,
-  valueAt,
-} from "../../../compiler/model/value-keys.ts";
+import { isSameValue } from "../../../../targets/shared/own-values/leaves.ts";
+import { isValueMap, type KeyPath, type ValueMap, valueAt } from "../../../ir/value-keys.ts";
 
 /** Lists and empty maps are leaves. */
 export type LeafTest = (path: KeyPath, value: unknown) => boolean;

@@ -3,13 +3,13 @@
  * it needs no `omit`, makes no further object and causes no error. The values of any other stay in the own file.
  */
 
+import { rules } from "../../../advice/rules/index.ts";
 import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.ts";
 import { check } from "../../../compiler/compile.ts";
-import type { Target } from "../../../compiler/emit/target.ts";
-import type { OwnValues } from "../../../compiler/model/schema.ts";
-import { startScriptFile } from "../../../compiler/model/start-script.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { rules } from "../../../compiler/rules/index.ts";
+import type { Target } from "../../../compiler/target.ts";
+import type { OwnValues } from "../../../ir/schema.ts";
+import { startScriptFile } from "../../../ir/start-script.ts";
+import type { View } from "../../../view/view.ts";
 import { resolveProgram } from "../decompile.ts";
 import type { Note } from "../draft.ts";
 import { unchangeable } from "../settle.ts";

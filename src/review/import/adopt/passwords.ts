@@ -5,9 +5,9 @@
 
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { choosesDataPlace } from "../../../compiler/catalog/data-names.ts";
-import { settingAt } from "../../../compiler/catalog/public-values.ts";
-import { userFilePath } from "../../../compiler/model/own-values.ts";
+import { choosesDataPlace } from "../../../catalog/data-names.ts";
+import { settingAt } from "../../../catalog/public-values.ts";
+import { userFilePath } from "../../../ir/own-values.ts";
 import {
   isSamePath,
   isValueMap,
@@ -15,10 +15,10 @@ import {
   keyText,
   type ValueMap,
   valueEntries,
-} from "../../../compiler/model/value-keys.ts";
-import { get } from "../../../compiler/read/node.ts";
-import type { Setting, View } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+} from "../../../ir/value-keys.ts";
+import { get } from "../../../view/node.ts";
+import type { Setting, View } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { Obstacle } from "../draft.ts";
 import { isUnknownOutsideGit } from "../statements/passwords.ts";
 import { keysOf, textsWithOnly, withBlanks } from "./user-file.ts";

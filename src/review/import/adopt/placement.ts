@@ -1,10 +1,10 @@
 /** `place`, `spread`, and the labels and annotations of pods. */
 import { podSettings } from "../../../../grammar/pod-fields.ts";
+import { taintEffects } from "../../../../targets/shared/kubernetes/settings.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { taintEffects } from "../../../compiler/emit/kubernetes/settings.ts";
-import { topologyKeys } from "../../../compiler/model/target-settings.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { topologyKeys } from "../../../ir/target-settings.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import {
   block,
   type Maybe,

@@ -1,14 +1,15 @@
 /** Completes the exact statements to a program: the own values, what it omits, and the findings that it accepts. */
 
+import { printYaml } from "../../../../targets/shared/yaml.ts";
+import { rules } from "../../../advice/rules/index.ts";
 import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
+import type { Yaml } from "../../../compiler/artifact.ts";
+import { noted } from "../../../compiler/artifact.ts";
 import { check, resolve } from "../../../compiler/compile.ts";
-import type { Yaml } from "../../../compiler/emit/artifact.ts";
-import { noted } from "../../../compiler/emit/artifact.ts";
-import type { Target } from "../../../compiler/emit/target.ts";
-import { printYaml } from "../../../compiler/emit/yaml.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import type { Omission } from "../../../compiler/model/own-values.ts";
+import type { Target } from "../../../compiler/target.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import type { Omission } from "../../../ir/own-values.ts";
 import {
   inlineValues,
   isValueMap,
@@ -18,9 +19,8 @@ import {
   keyText,
   type ValueMap,
   valueAt,
-} from "../../../compiler/model/value-keys.ts";
-import { readOwnValues } from "../../../compiler/read/own-values.ts";
-import { rules } from "../../../compiler/rules/index.ts";
+} from "../../../ir/value-keys.ts";
+import { readOwnValues } from "../../../view/own-values.ts";
 import { unchangeable } from "../settle.ts";
 import { formatted, joinCluster, quoted, type Statement, statement } from "../statement.ts";
 

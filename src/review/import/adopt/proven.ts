@@ -1,10 +1,11 @@
 /** Writes the final program, builds it, and compares the result with the user's values. */
+
+import { produce } from "../../../../targets/shared/produce.ts";
 import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
-import type { OutputFile } from "../../../compiler/emit/artifact.ts";
-import { produce } from "../../../compiler/emit/produce.ts";
-import type { Target } from "../../../compiler/emit/target.ts";
-import { type Split, userFilePath } from "../../../compiler/model/own-values.ts";
+import type { OutputFile } from "../../../compiler/artifact.ts";
+import type { Target } from "../../../compiler/target.ts";
+import { type Split, userFilePath } from "../../../ir/own-values.ts";
 import {
   isSamePath,
   type KeyPath,
@@ -12,11 +13,11 @@ import {
   type ValueMap,
   valueAt,
   withValue,
-} from "../../../compiler/model/value-keys.ts";
-import { get } from "../../../compiler/read/node.ts";
-import { ownValuesOf } from "../../../compiler/read/own-values.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+} from "../../../ir/value-keys.ts";
+import { get } from "../../../view/node.ts";
+import { ownValuesOf } from "../../../view/own-values.ts";
+import type { View } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { Obstacle } from "../draft.ts";
 import type { ImportPlan } from "../plan.ts";
 import { type Statement, statement, word } from "../statement.ts";

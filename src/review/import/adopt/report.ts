@@ -1,19 +1,14 @@
 /** The report of an import that changes nothing. It names keys and lines, and never a value that may be a password. */
 
+import { printYaml } from "../../../../targets/shared/yaml.ts";
 import { placeAt } from "../../../base/text/lines.ts";
 import { counted } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { printYaml } from "../../../compiler/emit/yaml.ts";
-import {
-  keyText,
-  type ValueMap,
-  valueEntries,
-  withValue,
-} from "../../../compiler/model/value-keys.ts";
-import { objectsIn, titleOf } from "../../../compiler/read/kubernetes/objects.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { keyText, type ValueMap, valueEntries, withValue } from "../../../ir/value-keys.ts";
+import { objectsIn, titleOf } from "../../../view/kubernetes/objects.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import type { Script } from "../../changes/procedures/script.ts";
 import type { Commands } from "../../changes/shell.ts";
 import { shownStore } from "../../changes/stores.ts";

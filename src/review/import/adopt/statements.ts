@@ -2,10 +2,10 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
-import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
-import { formatBytes, formatDuration, parseBytes } from "../../../compiler/model/quantity.ts";
-import type { Component } from "../../../compiler/model/schema.ts";
-import { leadsToDataCheck } from "../../../compiler/model/start-script.ts";
+import { withoutGroup } from "../../../catalog/milvus/groups.ts";
+import { formatBytes, formatDuration, parseBytes } from "../../../ir/quantity.ts";
+import type { Component } from "../../../ir/schema.ts";
+import { leadsToDataCheck } from "../../../ir/start-script.ts";
 import {
   entriesAt,
   flagAt,
@@ -14,9 +14,9 @@ import {
   leavesOf,
   textAt,
   type YamlNode,
-} from "../../../compiler/read/node.ts";
-import { known, resolvedOf } from "../../../compiler/read/value.ts";
-import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+} from "../../../view/node.ts";
+import { known, resolvedOf } from "../../../view/value.ts";
+import type { Mount, View, Workload } from "../../../view/view.ts";
 import type { Draft, Obstacle } from "../draft.ts";
 import { block, type Maybe, optional, present, quoted, statement, word } from "../statement.ts";
 import { knowsDefaults } from "../statements/components.ts";

@@ -1,11 +1,11 @@
 /** The text of user.yaml. The pods have a checksum of it, so its bytes must reach the chart as they are. */
 
+import { nestSettings } from "../../../../targets/shared/settings-file.ts";
+import { printYaml } from "../../../../targets/shared/yaml.ts";
 import { compareText } from "../../../base/text/lists.ts";
-import { nestSettings } from "../../../compiler/emit/settings-file.ts";
-import { printYaml } from "../../../compiler/emit/yaml.ts";
-import type { Configuration } from "../../../compiler/model/schema.ts";
-import { leavesOf, type YamlNode } from "../../../compiler/read/node.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import type { Configuration } from "../../../ir/schema.ts";
+import { leavesOf, type YamlNode } from "../../../view/node.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 
 type Settings = Configuration["settings"];
 

@@ -7,20 +7,20 @@ import {
   isReadBy,
   keyOfVariable,
   variableFor,
-} from "../../../compiler/catalog/configuration.ts";
-import { milvusImage } from "../../../compiler/catalog/images.ts";
-import { correctionOf } from "../../../compiler/catalog/milvus/corrections.ts";
-import { readsIndexTypes } from "../../../compiler/catalog/milvus/gpu.ts";
-import { credentialVariables, productNames } from "../../../compiler/catalog/products.ts";
-import { findPublicCopy } from "../../../compiler/catalog/stores/withdrawn-images.ts";
-import { formatBytes, formatCpu, parseBytes } from "../../../compiler/model/quantity.ts";
-import { isMilvus } from "../../../compiler/model/queries.ts";
-import { withRegistry } from "../../../compiler/model/registry.ts";
-import type { Component } from "../../../compiler/model/schema.ts";
-import { commandVariable, leadsToStartScript } from "../../../compiler/model/start-script.ts";
-import type { Value } from "../../../compiler/read/value.ts";
-import { known, resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, type Variable, type View, type Workload } from "../../../compiler/read/view.ts";
+} from "../../../catalog/configuration.ts";
+import { milvusImage } from "../../../catalog/images.ts";
+import { correctionOf } from "../../../catalog/milvus/corrections.ts";
+import { readsIndexTypes } from "../../../catalog/milvus/gpu.ts";
+import { credentialVariables, productNames } from "../../../catalog/products.ts";
+import { findPublicCopy } from "../../../catalog/stores/withdrawn-images.ts";
+import { formatBytes, formatCpu, parseBytes } from "../../../ir/quantity.ts";
+import { isMilvus } from "../../../ir/queries.ts";
+import { withRegistry } from "../../../ir/registry.ts";
+import type { Component } from "../../../ir/schema.ts";
+import { commandVariable, leadsToStartScript } from "../../../ir/start-script.ts";
+import type { Value } from "../../../view/value.ts";
+import { known, resolvedOf } from "../../../view/value.ts";
+import { settingOf, type Variable, type View, type Workload } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { commandParts, etcdVariable } from "../options.ts";
 import {

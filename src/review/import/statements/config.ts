@@ -1,38 +1,38 @@
 /** `config`, `authorization` and `tls`: Milvus' configuration, without what the program gives anyway. */
 
+import { installedRoutes } from "../../../advice/rules/security/open-client-port.ts";
 import type { Span } from "../../../base/text/source.ts";
-import type { Product, SelectedDependency } from "../../../compiler/catalog/catalog.ts";
-import { hasOpenSetupForm } from "../../../compiler/catalog/components/attu.ts";
-import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
+import type { Product, SelectedDependency } from "../../../catalog/catalog.ts";
+import { hasOpenSetupForm } from "../../../catalog/components/attu.ts";
+import { authorityKey } from "../../../catalog/components/cloud-stores.ts";
 import {
   findKey,
   isReadBy,
   managedKeysOf,
   normalizeKey,
   rootPasswordKey,
-} from "../../../compiler/catalog/configuration.ts";
-import { isDataKey, valuesByKey } from "../../../compiler/catalog/data-names.ts";
-import { corrections } from "../../../compiler/catalog/milvus/corrections.ts";
-import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
+} from "../../../catalog/configuration.ts";
+import { isDataKey, valuesByKey } from "../../../catalog/data-names.ts";
+import { corrections } from "../../../catalog/milvus/corrections.ts";
+import { groupKeys } from "../../../catalog/milvus/groups.ts";
+import { productOf } from "../../../catalog/products.ts";
 import {
   firstManagementSwitch,
   hasFeature,
   isAtLeast,
   managementSwitchOf,
   mayHaveNewKeys,
-} from "../../../compiler/catalog/version.ts";
-import { dependencyOf, isLoopback } from "../../../compiler/model/queries.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+} from "../../../catalog/version.ts";
+import { dependencyOf, isLoopback } from "../../../ir/queries.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { currentText, known, resolvedOf, type Value } from "../../../view/value.ts";
 import {
   type Setting,
   type Store,
   settingOf,
   type View,
   type Workload,
-} from "../../../compiler/read/view.ts";
-import { installedRoutes } from "../../../compiler/rules/security/open-client-port.ts";
+} from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { block, type Maybe, optional, quoted, statement, word } from "../statement.ts";
 import { isLoadKey, loadSettings } from "./groups.ts";

@@ -1,28 +1,28 @@
 /** Writes `group` statements for nodes that name their resource group. */
 
 import { compareText } from "../../../base/text/lists.ts";
-import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
-import { valuesByKey } from "../../../compiler/catalog/data-names.ts";
+import { normalizeKey } from "../../../catalog/configuration.ts";
+import { valuesByKey } from "../../../catalog/data-names.ts";
 import {
   groupKeys,
   groupRoles,
   isGroupRole,
   nameInGroup,
   withoutGroup,
-} from "../../../compiler/catalog/milvus/groups.ts";
-import { hasFeature } from "../../../compiler/catalog/version.ts";
-import { hasGroups } from "../../../compiler/model/groups.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
+} from "../../../catalog/milvus/groups.ts";
+import { hasFeature } from "../../../catalog/version.ts";
+import { hasGroups } from "../../../ir/groups.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import {
   byResourceGroup,
   labelOf,
   loadDefault,
   nameInProgram,
   resourceGroupOf,
-} from "../../../compiler/read/groups.ts";
-import { known, resolvedOf } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+} from "../../../view/groups.ts";
+import { known, resolvedOf } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, type Statement, statement, word } from "../statement.ts";
 import { argumentFor } from "./passwords.ts";

@@ -1,10 +1,10 @@
 /** `log-files`: a folder of the machine or a claim that holds Milvus' logs, and none of its data. */
 
-import { logFolderKey } from "../../../compiler/catalog/keys/log-files.ts";
-import { absolutePath } from "../../../compiler/catalog/keys/needs.ts";
-import { formatBytes, parseBytes } from "../../../compiler/model/quantity.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import { type Mount, settingOf, type View } from "../../../compiler/read/view.ts";
+import { logFolderKey } from "../../../catalog/keys/log-files.ts";
+import { absolutePath } from "../../../catalog/keys/needs.ts";
+import { formatBytes, parseBytes } from "../../../ir/quantity.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import { type Mount, settingOf, type View } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, optional, quoted, statement, word } from "../statement.ts";
 import { fixedSetting } from "./values.ts";

@@ -1,11 +1,11 @@
 /** Variables that a program usually sets by itself, and that an imported Compose file must keep. */
 
-import { environmentName } from "../../../compiler/catalog/configuration.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { entriesAt, get, itemsAt, textAt } from "../../../compiler/read/node.ts";
-import { isWithin, normalPath } from "../../../compiler/read/paths.ts";
-import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import { type Mount, settingOf, storeOf, type Workload } from "../../../compiler/read/view.ts";
+import { environmentName } from "../../../catalog/configuration.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { entriesAt, get, itemsAt, textAt } from "../../../view/node.ts";
+import { isWithin, normalPath } from "../../../view/paths.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import { type Mount, settingOf, storeOf, type Workload } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, type Statement, statement } from "../statement.ts";
 import { loginSwitch } from "./config.ts";

@@ -3,11 +3,11 @@
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import { isPublicValue, namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { isLoopback } from "../../../compiler/model/queries.ts";
-import { isUnknownValue } from "../../../compiler/read/secrets.ts";
-import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { Store, View } from "../../../compiler/read/view.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { isLoopback } from "../../../ir/queries.ts";
+import { isUnknownValue } from "../../../view/secrets.ts";
+import { currentText, known, resolvedOf, type Value } from "../../../view/value.ts";
+import type { Store, View } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
 import { fixedText, reference, secretOf, sharedReference, variableOf } from "./values.ts";

@@ -1,13 +1,13 @@
 /** `expose`: the ports that the old files publish on the host. */
 
 import type { Span } from "../../../base/text/source.ts";
-import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { exposableEndpoints, productOf } from "../../../compiler/catalog/products.ts";
-import { isMilvus } from "../../../compiler/model/queries.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { s3PortOf } from "../../../compiler/read/cluster/object-servers.ts";
-import { currentText, known, resolvedOf, variableNamesOf } from "../../../compiler/read/value.ts";
-import { type Port, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { clientPort } from "../../../catalog/milvus/roles.ts";
+import { exposableEndpoints, productOf } from "../../../catalog/products.ts";
+import { isMilvus } from "../../../ir/queries.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { s3PortOf } from "../../../view/cluster/object-servers.ts";
+import { currentText, known, resolvedOf, variableNamesOf } from "../../../view/value.ts";
+import { type Port, settingOf, type View, type Workload } from "../../../view/view.ts";
 import type { Draft, Note } from "../draft.ts";
 import { type Statement, statement } from "../statement.ts";
 import { clientRole, fixedText, variableOf } from "./values.ts";

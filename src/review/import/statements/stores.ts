@@ -1,14 +1,14 @@
 /** `storage` and `external`: which stores Milvus uses, and how it reaches them. */
 
 import type { Span } from "../../../base/text/source.ts";
-import { isLikeMinio, productOf } from "../../../compiler/catalog/products.ts";
-import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
-import { healScriptOf } from "../../../compiler/read/cluster/healing.ts";
-import { serverCredential } from "../../../compiler/read/cluster/object-servers.ts";
-import { findUnsyncedServer } from "../../../compiler/read/cluster/sync.ts";
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { isLikeMinio, productOf } from "../../../catalog/products.ts";
+import { findUnsafeLogStore } from "../../../catalog/stores/woodpecker-log.ts";
+import { isOwnHost } from "../../../ir/hosts.ts";
+import { healScriptOf } from "../../../view/cluster/healing.ts";
+import { serverCredential } from "../../../view/cluster/object-servers.ts";
+import { findUnsyncedServer } from "../../../view/cluster/sync.ts";
+import { resolvedOf, type Value } from "../../../view/value.ts";
+import { type Store, settingOf, type View, type Workload } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, optional, quoted, type Statement, statement } from "../statement.ts";
 import { credentials } from "./passwords.ts";

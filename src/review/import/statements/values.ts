@@ -1,7 +1,7 @@
 /** Turns values of a view into arguments of statements. */
 import { textOfSpan } from "../../../base/text/source.ts";
-import { resolvedOf, symbolic, type Value } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { resolvedOf, symbolic, type Value } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
 

@@ -1,9 +1,9 @@
 /** The parts of a command that reads the old files again, in the same way as this import. */
 
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
-import { get, itemsAt } from "../../../compiler/read/node.ts";
-import { known } from "../../../compiler/read/value.ts";
-import type { Given, View } from "../../../compiler/read/view.ts";
+import { get, itemsAt } from "../../../view/node.ts";
+import { known } from "../../../view/value.ts";
+import type { Given, View } from "../../../view/view.ts";
 import type { OldFiles } from "../../import/importer.ts";
 import { isConfidential } from "../../import/statements/passwords.ts";
 

@@ -1,10 +1,10 @@
 /** `target compose { … }` for an imported file: project, data, networks and host names. */
 
 import { isReservedLabel } from "../../../../targets/compose/names.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { Network, View, Workload } from "../../../compiler/read/view.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { isCheckFile } from "../../../view/cluster/data-check.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import type { Network, View, Workload } from "../../../view/view.ts";
 import type { Draft } from "../../import/draft.ts";
 import { type Maybe, quoted, statement, word } from "../../import/statement.ts";
 import { clientRole, fixedSetting, nameReference } from "../../import/statements/values.ts";

@@ -1,12 +1,12 @@
 /** The commands that copy data out of containers into folders, and start the old services with these folders. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { findLine } from "../../../compiler/catalog/version.ts";
-import { etcdOption, flagOf } from "../../../compiler/read/cluster/commands.ts";
-import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
-import { isWithin, mountOf } from "../../../compiler/read/paths.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Disk, Mount, View, Workload } from "../../../compiler/read/view.ts";
+import { findLine } from "../../../catalog/version.ts";
+import { etcdOption, flagOf } from "../../../view/cluster/commands.ts";
+import { get, itemsAt, textAt } from "../../../view/node.ts";
+import { isWithin, mountOf } from "../../../view/paths.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Disk, Mount, View, Workload } from "../../../view/view.ts";
 import { indented } from "../../changes/shell.ts";
 import { lockCommands } from "./handover-script.ts";
 

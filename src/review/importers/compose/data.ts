@@ -1,18 +1,18 @@
 /** `data` and `data-path` for an imported file: its folders, and the keys and names of its volumes. */
 
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { isMilvus } from "../../../compiler/model/queries.ts";
-import type { Component, Deployment } from "../../../compiler/model/schema.ts";
-import { dataPlacesOf, hasMovableData } from "../../../compiler/model/target-settings.ts";
-import { interpolate, splitAtColons } from "../../../compiler/project/variables.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { joined, symbolic } from "../../../compiler/read/value.ts";
-import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+import { productOf } from "../../../catalog/products.ts";
+import { isMilvus } from "../../../ir/queries.ts";
+import type { Component, Deployment } from "../../../ir/schema.ts";
+import { dataPlacesOf, hasMovableData } from "../../../ir/target-settings.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { interpolate, splitAtColons } from "../../../view/project/variables.ts";
+import { bindsFolder, hostPath } from "../../../view/readers/compose/mounts.ts";
+import { joined, symbolic } from "../../../view/value.ts";
+import type { Mount, View, Workload } from "../../../view/view.ts";
 import type { Draft } from "../../import/draft.ts";
 import { type Maybe, quoted, statement } from "../../import/statement.ts";
 import { isConfidential } from "../../import/statements/passwords.ts";
 import { nameReference, reference, sharedReference } from "../../import/statements/values.ts";
-import { bindsFolder, hostPath } from "../../readers/compose/mounts.ts";
 import { viaScript } from "./in-place/obstacles.ts";
 import { nameArgument, servicesOf } from "./names.ts";
 

@@ -1,18 +1,11 @@
 /** Takes a Compose file apart into entries. A field that has no function here is compared value by value. */
 
-import { checkPrefix } from "../../../compiler/model/data-check.ts";
-import { splitAtColons } from "../../../compiler/project/variables.ts";
-import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
-import {
-  entriesAt,
-  get,
-  itemsAt,
-  spanOfNode,
-  textAt,
-  type YamlNode,
-} from "../../../compiler/read/node.ts";
-import { currentText, known, type Value } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { checkPrefix } from "../../../ir/data-check.ts";
+import { isCheckFile } from "../../../view/cluster/data-check.ts";
+import { entriesAt, get, itemsAt, spanOfNode, textAt, type YamlNode } from "../../../view/node.ts";
+import { splitAtColons } from "../../../view/project/variables.ts";
+import { currentText, known, type Value } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { type Path, textOfNode, treeEntries, valuesBelow } from "../../import/entries.ts";
 import { type Entry, entryOf, standardOf } from "../../import/ledger.ts";
 import { commandParts, etcdVariable } from "../../import/options.ts";

@@ -1,8 +1,8 @@
 /** The switch after an import as a script: the commands of handover.ts with a lock, checks, steps and endings. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import {
   assignments,
   pastedLock,

@@ -3,9 +3,9 @@
 import { composeCommand } from "../../../base/text/compose.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
-import { isSetIn } from "../../../compiler/project/env-files.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { Given, View, Workload } from "../../../compiler/read/view.ts";
+import { isSetIn } from "../../../view/project/env-files.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { Given, View, Workload } from "../../../view/view.ts";
 import { buildCommand, indented, refuse } from "../../changes/shell.ts";
 import type { Step } from "../../changes/step.ts";
 import type { HandoverFiles, OldFiles } from "../../import/importer.ts";

@@ -1,10 +1,10 @@
 /** Imports Compose files: settings that only services have, and which of their fields are left behind. */
 
 import { stopSecondsOf } from "../../../../targets/compose/shared.ts";
-import { formatDuration, parseDuration } from "../../../compiler/model/quantity.ts";
-import type { Component } from "../../../compiler/model/schema.ts";
-import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { formatDuration, parseDuration } from "../../../ir/quantity.ts";
+import type { Component } from "../../../ir/schema.ts";
+import { get, itemsAt, textAt } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { Importer } from "../../import/importer.ts";
 import { block, type Maybe, quoted, statement, word } from "../../import/statement.ts";
 import { ownNetwork, targetBlock } from "./block.ts";

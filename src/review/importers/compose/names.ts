@@ -1,11 +1,11 @@
 /** Keeps the names of an imported file: those of its services, its containers, and all other host names. */
 
 import { ownHost } from "../../../../targets/compose/names.ts";
-import { isMilvus } from "../../../compiler/model/queries.ts";
-import type { Component, Deployment } from "../../../compiler/model/schema.ts";
-import { defaultNames, isSplit } from "../../../compiler/model/service-names.ts";
-import { currentText, resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { isMilvus } from "../../../ir/queries.ts";
+import type { Component, Deployment } from "../../../ir/schema.ts";
+import { defaultNames, isSplit } from "../../../ir/service-names.ts";
+import { currentText, resolvedOf, type Value } from "../../../view/value.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import type { Draft } from "../../import/draft.ts";
 import { membersOf } from "../../import/ledger.ts";
 import { type Maybe, quoted, statement, word } from "../../import/statement.ts";

@@ -1,12 +1,12 @@
 /** Compose deployments that would keep their data under a program, but would not run with it. */
 
-import { isLikeMinio } from "../../../compiler/catalog/products.ts";
-import { isMilvus } from "../../../compiler/model/queries.ts";
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { defaultNames } from "../../../compiler/model/service-names.ts";
-import { entriesAt, get, itemsAt, spanOfNode, textAt } from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { Given, Store, View, Workload } from "../../../compiler/read/view.ts";
+import { isLikeMinio } from "../../../catalog/products.ts";
+import { isMilvus } from "../../../ir/queries.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { defaultNames } from "../../../ir/service-names.ts";
+import { entriesAt, get, itemsAt, spanOfNode, textAt } from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { Given, Store, View, Workload } from "../../../view/view.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import { serversOf } from "../../import/statements/stores.ts";
 import { keptNamesOf } from "./names.ts";

@@ -1,8 +1,8 @@
 /** Keeps the profiles of an imported file, so that an optional Milvus stays optional. */
 
-import type { Deployment } from "../../../compiler/model/schema.ts";
-import { get, itemsAt } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import type { Deployment } from "../../../ir/schema.ts";
+import { get, itemsAt } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { type Maybe, quoted, statement } from "../../import/statement.ts";
 import { clientRole } from "../../import/statements/values.ts";
 import { servicesOf } from "./names.ts";

@@ -1,7 +1,7 @@
 /** What the owner of a Compose file can do about a refusal, as commands that end with the next import. */
 
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
-import type { Given, View, Workload } from "../../../compiler/read/view.ts";
+import type { Given, View, Workload } from "../../../view/view.ts";
 import type { Step } from "../../changes/step.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import type { OldFiles, Workaround } from "../../import/importer.ts";

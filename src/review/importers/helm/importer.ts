@@ -1,11 +1,11 @@
 /** Imports Helm values: what is in the way, and the statements of `target helm`. */
 
-import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { pulsarSections } from "../../../compiler/emit/charts/slots.ts";
-import type { YamlNode } from "../../../compiler/read/node.ts";
-import { flagAt, get, itemsAt, textAt } from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { Given, View } from "../../../compiler/read/view.ts";
+import { pulsarSections } from "../../../../targets/shared/charts/slots.ts";
+import { compareVersions } from "../../../catalog/version.ts";
+import type { YamlNode } from "../../../view/node.ts";
+import { flagAt, get, itemsAt, textAt } from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { Given, View } from "../../../view/view.ts";
 import type { Adopter } from "../../import/adopt/adopter.ts";
 import { placements, podMetadata, spread } from "../../import/adopt/placement.ts";
 import {

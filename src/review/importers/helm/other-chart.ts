@@ -1,10 +1,10 @@
 /** Signs that values belong to another chart than that of zilliztech/milvus-helm, whatever `--chart` says. */
 
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { Given, View } from "../../../compiler/read/view.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { documentsIn, ownerOf } from "../../../view/readers/helm/recognize.ts";
+import type { Given, View } from "../../../view/view.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { Obstacle } from "../../import/draft.ts";
-import { documentsIn, ownerOf } from "../../readers/helm/recognize.ts";
 
 const onlyOfficial =
   "milvusc can only import values for the official chart, from zilliztech/milvus-helm.";

@@ -1,7 +1,7 @@
 /** Values below `milvus:` belong to a chart that has Milvus' chart as a dependency, and that deploys more. */
 
-import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { Given, View } from "../../../compiler/read/view.ts";
+import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import type { Given, View } from "../../../view/view.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import { beside } from "./other-chart.ts";
 

@@ -1,9 +1,9 @@
 /** What the report of an import says about a release, and the commands that compare it with the program. */
 
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
-import { chartName } from "../../../compiler/catalog/charts/index.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Given, View } from "../../../compiler/read/view.ts";
+import { chartName } from "../../../catalog/charts/index.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Given, View } from "../../../view/view.ts";
 import { showChanges } from "../../changes/procedures/passwords.ts";
 import type { Commands } from "../../changes/shell.ts";
 import type { ProofFiles } from "../../import/adopt/adopter.ts";

@@ -1,12 +1,12 @@
 /** Which spellings of values render the same. Both rules hold only for a chart whose templates milvusc knows. */
 
 import { usualAccount } from "../../../../targets/helm/implied.ts";
-import { locatesData } from "../../../compiler/catalog/charts/data-values.ts";
-import { type Chart, chartNamed, isKnownChart } from "../../../compiler/catalog/charts/index.ts";
-import { isSamePath, isValueMap, type ValueMap } from "../../../compiler/model/value-keys.ts";
-import { entriesAt, flagAt, get, mapNode, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { locatesData } from "../../../catalog/charts/data-values.ts";
+import { type Chart, chartNamed, isKnownChart } from "../../../catalog/charts/index.ts";
+import { isSamePath, isValueMap, type ValueMap } from "../../../ir/value-keys.ts";
+import { entriesAt, flagAt, get, mapNode, type YamlNode } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import type { LeafTest } from "../../import/adopt/compare.ts";
 import { importTolerations, isFilled, takesShared } from "../../import/adopt/placement.ts";
 

@@ -1,10 +1,10 @@
 /** Imports the operator's resource: the statements of `target operator`, and the comparison with the cluster. */
 
 import { pathWord } from "../../../base/text/shell.ts";
-import type { ValueMap } from "../../../compiler/model/value-keys.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { Place, View } from "../../../compiler/read/view.ts";
+import type { ValueMap } from "../../../ir/value-keys.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
+import type { Place, View } from "../../../view/view.ts";
 import { showChanges } from "../../changes/procedures/passwords.ts";
 import type { Adopter, ProofFiles } from "../../import/adopt/adopter.ts";
 import { type LeafTest, withoutLeaves } from "../../import/adopt/compare.ts";

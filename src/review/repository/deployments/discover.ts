@@ -3,18 +3,18 @@
  * For speed, this step only searches the texts for words, and parses nothing.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Files } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { mainNames } from "../../../compiler/project/names.ts";
+import { mainNames } from "../../../catalog/compose-files.ts";
 import {
   deploysMilvus,
   deploysStore,
   mayBeCompose,
   mayDeployMilvus,
   mentionsMilvus,
-} from "../../../compiler/read/find/signs.ts";
+} from "../../../view/find/signs.ts";
 import { usersOfOwnFiles } from "../files/own-files.ts";
 import type { ProjectsView } from "../files/projects.ts";
 import type { FileListing, ListedFolder } from "../files/walk.ts";

@@ -5,7 +5,7 @@
 
 import type { Files } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import type { FoundDeployment } from "../../../compiler/read/find/found.ts";
+import type { FoundDeployment } from "../../../view/find/found.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { deploymentsAmong, snapshotsOf } from "../../changes/files/found.ts";
 import { type ComparedDeployment, withInputs } from "../edits/deployments.ts";

@@ -3,11 +3,11 @@
  * inventory also has the landmarks: files such as kustomizations, which may take part in deploying Milvus.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { loaderOf } from "../../../compiler/bind/loader.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import type { FoundDeployment } from "../../../compiler/read/find/found.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import type { FoundDeployment } from "../../../view/find/found.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { targetEntries } from "../../targets.ts";
 import { folderWith, readFolder } from "../files/folders.ts";
@@ -131,7 +131,7 @@ async function deploymentsIn(
   groups: Discovery["groups"],
 ): Promise<readonly FoundDeployment[]> {
   if (groups.length === 0) return [];
-  const { findDeployments } = await import("../../../compiler/read/find/deployments.ts");
+  const { findDeployments } = await import("../../../view/find/deployments.ts");
   const { deploymentsAmong } = await import("../../changes/files/found.ts");
   const sources = new Sources(host, plan.root);
   const opened = sources.open(groups.flat(), folder);

@@ -5,7 +5,7 @@
 
 import type { Files } from "../../../base/host/host.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { chartOfMilvus, hasNestedResource } from "../../../compiler/read/find/signs.ts";
+import { chartOfMilvus, hasNestedResource } from "../../../view/find/signs.ts";
 import type { ListedFolder } from "../files/walk.ts";
 
 export interface Landmarks {

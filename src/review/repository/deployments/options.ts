@@ -1,7 +1,7 @@
 /** Combines the flags and the project file into the options for reading one YAML file, such as its Milvus version. */
 
 import type { SourceFile } from "../../../base/text/source.ts";
-import { mayDeployMilvus } from "../../../compiler/read/find/signs.ts";
+import { mayDeployMilvus } from "../../../view/find/signs.ts";
 import type { FileOptions } from "../../lint/lint.ts";
 import type { Projects } from "../files/projects.ts";
 

@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Files } from "../../../base/host/host.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { isYaml } from "../../lint/diagnostics.ts";
 import { phaseOf } from "../../program-codes.ts";

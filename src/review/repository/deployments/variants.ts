@@ -1,10 +1,10 @@
 /** Resolves the Compose files that `import` is given, as `check` and `diff` do: a variant stands for two files. */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Files } from "../../../base/host/host.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { findDeployments } from "../../../compiler/read/find/deployments.ts";
-import { mayBeCompose } from "../../../compiler/read/find/signs.ts";
+import { findDeployments } from "../../../view/find/deployments.ts";
+import { mayBeCompose } from "../../../view/find/signs.ts";
 import { targetEntries } from "../../targets.ts";
 import { isYamlName, namesIn } from "../files/folders.ts";
 import type { Sources } from "../files/sources.ts";

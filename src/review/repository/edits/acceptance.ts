@@ -3,7 +3,7 @@
  * or a values file. An `allow` is used up, and accepts nothing, if the old files had it with the same reason.
  */
 
-import { allowsInText } from "../../../compiler/read/allow.ts";
+import { allowsInText } from "../../../view/allow.ts";
 import { acceptanceOf, allowCodeOf, withUsedUpAllow } from "../../changes/allow.ts";
 import { guardOf } from "../../changes/guards.ts";
 import type { Change } from "../../changes/kind.ts";

@@ -3,7 +3,7 @@
  * that a script passes with `-f`. Only such files count as "not followed". An id is a path from the repository's top.
  */
 
-import { entriesAt } from "../../../compiler/read/node.ts";
+import { entriesAt } from "../../../view/node.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
 import { isToolFile } from "../files/walk.ts";
 import { chartAround } from "../inputs/neighbourhood.ts";

@@ -10,9 +10,9 @@
  * A file's id is its path from the top of the repository.
  */
 
+import { isSame } from "../../../base/fields.ts";
 import type { ChangedFile } from "../../../base/host/host.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { changedLeaves } from "../../../compiler/read/leaves.ts";
+import { changedLeaves } from "../../../view/leaves.ts";
 import { unexplainedCode } from "../../changes/diagnostics.ts";
 import { type FileClass, fileClasses, type ReportedFile } from "../../changes/reported.ts";
 import { leavesOfFile } from "../inputs/input.ts";

@@ -4,12 +4,12 @@
  * (the code that understands a format such as Helm values) has already compared them.
  */
 
+import { isEdited, readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Notice } from "../../../base/diagnostics/notice.ts";
+import { isSame } from "../../../base/fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { isEdited, readStamp } from "../../../compiler/emit/stamp.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { deploysMilvus } from "../../../compiler/read/find/signs.ts";
+import { deploysMilvus } from "../../../view/find/signs.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { Snapshot } from "../../changes/files/snapshot.ts";
 import { sideOf } from "../../changes/files/snapshot.ts";

@@ -7,9 +7,9 @@
  */
 
 import { type Span, spanOf } from "../../../base/text/source.ts";
-import { titleOf } from "../../../compiler/read/kubernetes/objects.ts";
-import { type ChangedLeaf, changedLeaves } from "../../../compiler/read/leaves.ts";
-import type { YamlNode } from "../../../compiler/read/node.ts";
+import { titleOf } from "../../../view/kubernetes/objects.ts";
+import { type ChangedLeaf, changedLeaves } from "../../../view/leaves.ts";
+import type { YamlNode } from "../../../view/node.ts";
 import { minWeight, type Weight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import type { Input, InputEntry, Link } from "../inputs/input.ts";

@@ -1,8 +1,8 @@
 /** Judges the edits with which Argo CD is pointed at a folder that `target helm` has emitted with `gitops`. */
 
-import { gitOpsOf } from "../../../compiler/model/gitops.ts";
-import { bodyOf } from "../../../compiler/read/kubernetes/tool-object.ts";
-import { get, itemsAt } from "../../../compiler/read/node.ts";
+import { gitOpsOf } from "../../../ir/gitops.ts";
+import { bodyOf } from "../../../view/kubernetes/tool-object.ts";
+import { get, itemsAt } from "../../../view/node.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { DeploymentSide, InputEdit, OldAndNewFileTrees } from "./edits.ts";
 

@@ -3,8 +3,8 @@
  * generated folder replaces that release, they only seem to be new, provided that the old files installed them too.
  */
 
-import { isGenerated } from "../../../compiler/read/find/signs.ts";
-import { textAt } from "../../../compiler/read/node.ts";
+import { isGenerated } from "../../../view/find/signs.ts";
+import { textAt } from "../../../view/node.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { Change } from "../../changes/kind.ts";
 import type { Tree } from "../files/tree.ts";

@@ -4,9 +4,9 @@
  * `helm upgrade -f milvus/values.yaml` does. A file's id is its path from the top of the repository.
  */
 
-import { isSame } from "../../../compiler/read/fields.ts";
-import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
-import { changedLeaves, type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
+import { isSame } from "../../../base/fields.ts";
+import { hasNameOfMilvus } from "../../../view/find/signs.ts";
+import { changedLeaves, type Leaf, leavesIn } from "../../../view/leaves.ts";
 import { keyWeight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import { leavesOfFile } from "../inputs/input.ts";

@@ -6,7 +6,7 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { spanOf } from "../../../base/text/source.ts";
-import { templateMarks } from "../../../compiler/read/outline.ts";
+import { templateMarks } from "../../../view/outline.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { type Change, isAtLeastRank, type Rank } from "../../changes/kind.ts";
 import type { InputEntry } from "../inputs/input.ts";

@@ -1,6 +1,6 @@
 /** Recognizes the routine updates of images and charts, such as a patch release, which leave the data where it is. */
-import { seriesOfChart } from "../../../compiler/catalog/charts/index.ts";
-import { canFollow } from "../../../compiler/catalog/stores/store-releases.ts";
+import { seriesOfChart } from "../../../catalog/charts/index.ts";
+import { canFollow } from "../../../catalog/stores/store-releases.ts";
 
 /**
  * Drops an image's registry, and the `v` and the digest of its version: `quay.io/coreos/etcd:v3.5.5` becomes

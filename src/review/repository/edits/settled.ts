@@ -9,7 +9,7 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import { worstRank } from "../../changes/compare.ts";
 import { comparePair, type Difference } from "../../changes/difference.ts";
 import { type Snapshot, sideOf } from "../../changes/files/snapshot.ts";

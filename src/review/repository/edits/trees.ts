@@ -6,8 +6,8 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { ChangedFile, ListedCommit } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { leavesIn } from "../../../compiler/read/leaves.ts";
-import { get } from "../../../compiler/read/node.ts";
+import { leavesIn } from "../../../view/leaves.ts";
+import { get } from "../../../view/node.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
 import { type Inventory, landmarksIn } from "../deployments/inventory.ts";
 import { type Landmarks, noLandmarks } from "../deployments/landmarks.ts";

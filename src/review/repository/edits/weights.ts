@@ -8,7 +8,7 @@
  */
 
 import { once } from "../../../base/text/once.ts";
-import { leavesIn } from "../../../compiler/read/leaves.ts";
+import { leavesIn } from "../../../view/leaves.ts";
 import { maxWeight, minWeight, selectsNode } from "../../changes/harmless.ts";
 import { entriesOf, type InputEntry, isEncrypted } from "../inputs/input.ts";
 import { variablesIn } from "../inputs/variables.ts";

@@ -4,16 +4,12 @@ import { listEntries } from "../../../base/host/entries.ts";
 import type { EntryKind, Files } from "../../../base/host/host.ts";
 import { isWrittenInside, staysInside } from "../../../base/host/paths.ts";
 import type { Load } from "../../../base/text/source.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import {
-  includersIn,
-  levelsAbove,
-  listMainFilesAbove,
-} from "../../../compiler/project/candidates.ts";
-import { mainNames, overrideNames } from "../../../compiler/project/names.ts";
-import { applicationAbove } from "../../../compiler/project/search.ts";
-import type { Given } from "../../../compiler/read/view.ts";
+import { mainNames, overrideNames } from "../../../catalog/compose-files.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import type { Given } from "../../../view/view.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
+import { includersIn, levelsAbove, listMainFilesAbove } from "../../includers/candidates.ts";
+import { applicationAbove } from "../../includers/search.ts";
 import { targetEntries } from "../../targets.ts";
 import { contentOf, standardInput } from "./sources.ts";
 

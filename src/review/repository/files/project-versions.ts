@@ -4,7 +4,7 @@
  */
 
 import type { Files } from "../../../base/host/host.ts";
-import { disposalCode, isFor } from "../../../compiler/read/allow.ts";
+import { disposalCode, isFor } from "../../../view/allow.ts";
 import { type Acceptance, allowCodeOf } from "../../changes/allow.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { acceptUnmountedDataLoss } from "../../changes/disposal.ts";

@@ -8,7 +8,7 @@ import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { coversCode, isFormerCode } from "../../../base/diagnostics/migrations/former-codes.ts";
 import type { Files } from "../../../base/host/host.ts";
 import { type SourceFile, spanOf } from "../../../base/text/source.ts";
-import { ruleCodes } from "../../../compiler/rules/run.ts";
+import { ruleCodes } from "../../../compiler/passes/run.ts";
 import { acceptsChange } from "../../changes/diagnostics.ts";
 import { projectCodes, projectNames } from "../../lint/diagnostics.ts";
 import type { Defaults, Project, ProjectAllow } from "../../lint/project.ts";

@@ -6,8 +6,8 @@
 import type { ChangedFile, Files, Paths } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile, Span } from "../../../base/text/source.ts";
-import { documentsOf } from "../../../compiler/read/leaves.ts";
-import type { YamlNode } from "../../../compiler/read/node.ts";
+import { documentsOf } from "../../../view/leaves.ts";
+import type { YamlNode } from "../../../view/node.ts";
 import type { Landmarks } from "../deployments/landmarks.ts";
 import { namesIn } from "./folders.ts";
 import { isInside } from "./sources.ts";

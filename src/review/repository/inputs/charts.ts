@@ -1,10 +1,10 @@
 /** Finds a deployment's inputs (see input.ts) in local charts: a parent chart, a copy of Milvus' or a custom one. */
 
 import { spanOf } from "../../../base/text/source.ts";
-import { isArgo } from "../../../compiler/read/kubernetes/tool-object.ts";
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { outlineOf } from "../../../compiler/read/outline.ts";
+import { isArgo } from "../../../view/kubernetes/tool-object.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { outlineOf } from "../../../view/outline.ts";
 import { keyWeight, type Weight } from "../../changes/harmless.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import {

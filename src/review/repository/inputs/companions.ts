@@ -3,9 +3,9 @@
 import ignore from "ignore";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { spanOf } from "../../../base/text/source.ts";
-import { chartRepository } from "../../../compiler/catalog/charts/index.ts";
-import { leavesIn } from "../../../compiler/read/leaves.ts";
-import { get, textAt } from "../../../compiler/read/node.ts";
+import { chartRepository } from "../../../catalog/charts/index.ts";
+import { leavesIn } from "../../../view/leaves.ts";
+import { get, textAt } from "../../../view/node.ts";
 import { keyWeight } from "../../changes/harmless.ts";
 import { isOfCopy } from "./copies.ts";
 import { entriesOf, entryAt, type Input } from "./input.ts";

@@ -1,11 +1,11 @@
 /** Finds the inputs (see input.ts) of containers: mounted files, Dockerfiles, and the arguments of a store. */
 
 import { spanOf } from "../../../base/text/source.ts";
-import { instructionsFor } from "../../../compiler/read/dockerfile.ts";
-import type { Leaf } from "../../../compiler/read/leaves.ts";
-import { get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { Workload } from "../../../compiler/read/view.ts";
+import { instructionsFor } from "../../../view/dockerfile.ts";
+import type { Leaf } from "../../../view/leaves.ts";
+import { get, textAt, type YamlNode } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { Workload } from "../../../view/view.ts";
 import { keyWeight, minWeight, type Weight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import {

@@ -2,9 +2,9 @@
 
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import { isToolObject, type ToolObject } from "../../../compiler/read/kubernetes/tool-object.ts";
-import type { Leaf } from "../../../compiler/read/leaves.ts";
-import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { isToolObject, type ToolObject } from "../../../view/kubernetes/tool-object.ts";
+import type { Leaf } from "../../../view/leaves.ts";
+import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import { applicationsOf } from "./generators.ts";
 import { isKustomizationFile, kustomizationIn } from "./neighbourhood.ts";

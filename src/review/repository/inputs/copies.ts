@@ -1,7 +1,7 @@
 /** Tells a deployment's objects from those of its copy: a folder with another Milvus and the same names. */
-import { deploysMilvus } from "../../../compiler/read/find/signs.ts";
-import { titleOf } from "../../../compiler/read/kubernetes/objects.ts";
-import { textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { deploysMilvus } from "../../../view/find/signs.ts";
+import { titleOf } from "../../../view/kubernetes/objects.ts";
+import { textAt, type YamlNode } from "../../../view/node.ts";
 import { isYamlName } from "../files/folders.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import { filesLeadingTo } from "./neighbourhood.ts";

@@ -1,5 +1,5 @@
 /** Expands an ApplicationSet of Argo CD into Applications. Parameters are filled in, but no function is run. */
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
 import {
   entriesAt,
   flagAt,
@@ -9,8 +9,8 @@ import {
   mapNode,
   textAt,
   type YamlNode,
-} from "../../../compiler/read/node.ts";
-import { templateMarks } from "../../../compiler/read/outline.ts";
+} from "../../../view/node.ts";
+import { templateMarks } from "../../../view/outline.ts";
 import type { Tree } from "../files/tree.ts";
 import { leavesOfFile, patternOf } from "./input.ts";
 import { variablesIn } from "./variables.ts";

@@ -6,9 +6,9 @@
  */
 
 import type { Span } from "../../../base/text/source.ts";
-import type { ToolObject } from "../../../compiler/read/kubernetes/tool-object.ts";
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { entriesAt, mapNode, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import type { ToolObject } from "../../../view/kubernetes/tool-object.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, mapNode, textAt, type YamlNode } from "../../../view/node.ts";
 import { keyWeight, minWeight, type Weight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import type { RenderArguments } from "../session.ts";

@@ -1,15 +1,10 @@
 /** Picks the entries (see input.ts) of a kustomization that concern one deployment. No patch is applied here. */
 
-import { isInline } from "../../../compiler/read/kubernetes/kustomization-references.ts";
-import { isToolObject } from "../../../compiler/read/kubernetes/tool-object.ts";
-import {
-  documentsInside,
-  type Leaf,
-  leavesIn,
-  spanInBlock,
-} from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { isInline } from "../../../view/kubernetes/kustomization-references.ts";
+import { isToolObject } from "../../../view/kubernetes/tool-object.ts";
+import { documentsInside, type Leaf, leavesIn, spanInBlock } from "../../../view/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
 import { maxWeight } from "../../changes/harmless.ts";
 import { ruleOfField } from "../../changes/releases/fields.ts";
 import {

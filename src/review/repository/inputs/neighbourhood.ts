@@ -1,7 +1,7 @@
 /** Finds the kustomizations that list a file, and from them the namespaces in which its objects may be deployed. */
-import { kustomizationNames } from "../../../compiler/read/kubernetes/kustomization-references.ts";
-import { itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import { kustomizationNames } from "../../../view/kubernetes/kustomization-references.ts";
+import { itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import type { Subject } from "./subject.ts";
 

@@ -1,10 +1,10 @@
 /** Makes inputs (see input.ts) of the ConfigMaps, Secrets and other objects to which a deployment refers. */
 
-import { isGenerated } from "../../../compiler/read/find/signs.ts";
-import { dataOf } from "../../../compiler/read/kubernetes/manifests.ts";
-import { isObject, titleOf } from "../../../compiler/read/kubernetes/objects.ts";
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { isGenerated } from "../../../view/find/signs.ts";
+import { dataOf } from "../../../view/kubernetes/manifests.ts";
+import { isObject, titleOf } from "../../../view/kubernetes/objects.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import {
   configurationKeyOf,
   keyWeight,

@@ -1,7 +1,7 @@
 /** Finds the references to ConfigMaps, Secrets and PVCs in a Kubernetes object or in Helm values. */
 
-import { startScriptName } from "../../../compiler/model/start-script.ts";
-import { entriesAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { startScriptName } from "../../../ir/start-script.ts";
+import { entriesAt, get, textAt, type YamlNode } from "../../../view/node.ts";
 import { keyWeight } from "../../changes/harmless.ts";
 import type { Weigh } from "./input.ts";
 

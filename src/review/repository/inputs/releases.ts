@@ -1,8 +1,8 @@
 /** Finds the inputs (see input.ts) of a Helm release in a tool such as helmfile: options, files and variables. */
 
-import { isSame } from "../../../compiler/read/fields.ts";
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { isSame } from "../../../base/fields.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { keyWeight, type Weight } from "../../changes/harmless.ts";
 import { ruleOfField } from "../../changes/releases/fields.ts";
 import type { Tree } from "../files/tree.ts";

@@ -4,8 +4,8 @@
  * production, and becomes one input (see input.ts) with the entries of all its steps.
  */
 
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { keyWeight, maxWeight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import { chartArgumentsOf } from "../render/arguments.ts";

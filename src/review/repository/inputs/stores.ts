@@ -1,16 +1,9 @@
 /** Makes inputs (see input.ts) of Milvus' stores that are defined in other files, or whose product is unknown. */
 
-import { leavesIn } from "../../../compiler/read/leaves.ts";
-import {
-  entriesAt,
-  flagAt,
-  get,
-  itemsAt,
-  textAt,
-  type YamlNode,
-} from "../../../compiler/read/node.ts";
-import { currentText } from "../../../compiler/read/value.ts";
-import type { View } from "../../../compiler/read/view.ts";
+import { leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { currentText } from "../../../view/value.ts";
+import type { View } from "../../../view/view.ts";
 import type { Weight } from "../../changes/harmless.ts";
 import { ruleOfField } from "../../changes/releases/fields.ts";
 import type { Tree } from "../files/tree.ts";

@@ -1,11 +1,11 @@
 /** Defines the subject: the old or the new version of one deployment, whose inputs (see input.ts) are searched. */
 
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
-import { isKustomization } from "../../../compiler/read/kubernetes/kustomize.ts";
-import { isObject, objectsIn } from "../../../compiler/read/kubernetes/objects.ts";
-import { textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
+import type { Installation } from "../../../view/kubernetes/embedded.ts";
+import { isKustomization } from "../../../view/kubernetes/kustomize.ts";
+import { isObject, objectsIn } from "../../../view/kubernetes/objects.ts";
+import { textAt, type YamlNode } from "../../../view/node.ts";
+import type { View, Workload } from "../../../view/view.ts";
 import { loadedBy, type Snapshot, sideOf, sourcesOf } from "../../changes/files/snapshot.ts";
 import type { Tree } from "../files/tree.ts";
 import { type ObjectReference, referencesIn } from "./references.ts";

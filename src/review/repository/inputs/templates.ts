@@ -1,12 +1,8 @@
 /** Picks the entries (see input.ts) of a template that concern Milvus, and skips other services and objects. */
 
-import {
-  chartOfMilvus,
-  deploysMilvus,
-  hasNestedResource,
-} from "../../../compiler/read/find/signs.ts";
-import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { chartOfMilvus, deploysMilvus, hasNestedResource } from "../../../view/find/signs.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import type { Tree } from "../files/tree.ts";
 import { entriesOf, type InputEntry, inGroup, weighObject } from "./input.ts";
 

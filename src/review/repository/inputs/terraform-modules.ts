@@ -3,8 +3,8 @@
  * edit there, such as another bucket name in a .tfvars file. No expression is evaluated.
  */
 
-import { leavesIn } from "../../../compiler/read/leaves.ts";
-import { entriesAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, get, textAt, type YamlNode } from "../../../view/node.ts";
 import { keyWeight, minWeight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import { type InputEntry, withoutKeys } from "./input.ts";

@@ -1,7 +1,7 @@
 /** Makes an input (see input.ts) of each Terraform block that installs Milvus, once for each call of its module. */
 
-import { leavesIn } from "../../../compiler/read/leaves.ts";
-import { textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { leavesIn } from "../../../view/leaves.ts";
+import { textAt, type YamlNode } from "../../../view/node.ts";
 import { keyWeight, minWeight, type Weight } from "../../changes/harmless.ts";
 import {
   entriesOf,

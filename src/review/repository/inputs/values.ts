@@ -1,8 +1,8 @@
 /** Makes inputs (see input.ts) of the values files beside Milvus' own, because `helm -f` may be given any of them. */
-import { chartFor, chartNamed } from "../../../compiler/catalog/charts/index.ts";
-import { stableVersion } from "../../../compiler/catalog/version.ts";
-import type { Leaf } from "../../../compiler/read/leaves.ts";
-import { flagAt } from "../../../compiler/read/node.ts";
+import { chartFor, chartNamed } from "../../../catalog/charts/index.ts";
+import { stableVersion } from "../../../catalog/version.ts";
+import type { Leaf } from "../../../view/leaves.ts";
+import { flagAt } from "../../../view/node.ts";
 import { keyWeight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
 import { entriesOf, fileInput, type Input, leavesOfFile } from "./input.ts";

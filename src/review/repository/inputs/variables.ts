@@ -2,8 +2,8 @@
 
 import { once } from "../../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../../base/text/source.ts";
-import type { Leaf } from "../../../compiler/read/leaves.ts";
-import { templateMarks } from "../../../compiler/read/outline.ts";
+import type { Leaf } from "../../../view/leaves.ts";
+import { templateMarks } from "../../../view/outline.ts";
 import { keyWeight, maxWeight, minWeight, type Weight } from "../../changes/harmless.ts";
 
 /** Maps the dotted name of each variable to the weight of its most important use. */

@@ -6,12 +6,12 @@
  * an update that `--fix` has kept unchanged edits nothing but the cluster file.
  */
 
+import { mainFiles, readStamp } from "../../../../targets/shared/stamp.ts";
+import { isSame } from "../../../base/fields.ts";
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
-import { mainFiles, readStamp } from "../../../compiler/emit/stamp.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { outOf } from "../../../compiler/model/target-settings.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { outOf } from "../../../ir/target-settings.ts";
 import { originalsIn } from "../../changes/files/folder.ts";
 import type { SnapshotPair } from "../../changes/files/pairing.ts";
 import { type Snapshot, sourcesOf, treeOf } from "../../changes/files/snapshot.ts";

@@ -8,7 +8,7 @@
 import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import type { Commit } from "../../../base/host/host.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import { asDeleted, type Difference, newClusterNote } from "../../changes/difference.ts";
 import { isBelowHandWritten } from "../../changes/files/neighbours.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";

@@ -3,7 +3,7 @@
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import type { Snapshot } from "../../changes/files/snapshot.ts";
 import { compile } from "../../programs.ts";
 import { targetEntries } from "../../targets.ts";
@@ -26,7 +26,7 @@ export async function formerNames(
   const paths = git.formerPaths(file);
   const programs = paths.filter((path) => path.endsWith(".mvs"));
   if (programs.length > 0 && !isFolder && !isYamlName(file)) return programs;
-  const { findDeployments } = await import("../../../compiler/read/find/deployments.ts");
+  const { findDeployments } = await import("../../../view/find/deployments.ts");
   for (const name of paths.filter(isYamlName)) {
     const source = { name, text: contentOf(git, name) ?? "" };
     const found = await findDeployments([[source]], {

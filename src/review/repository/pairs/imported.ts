@@ -3,7 +3,7 @@
  * or a variant goes on changing the cluster, so the merged files are compared with the merged files.
  */
 
-import { entriesAt } from "../../../compiler/read/node.ts";
+import { entriesAt } from "../../../view/node.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";

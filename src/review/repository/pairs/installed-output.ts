@@ -1,6 +1,6 @@
 /** What `diff` does for a hand-written release of Argo CD or Flux that installs the output of a program. */
 
-import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { worstRank } from "../../changes/compare.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { isAtLeastRank } from "../../changes/kind.ts";

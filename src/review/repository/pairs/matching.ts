@@ -3,8 +3,8 @@
  * over was deleted, or is new. An item's `side` is its content: a compiled program, or YAML files (with `prefix`).
  */
 
-import { isSame } from "../../../compiler/read/fields.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import { isSame } from "../../../base/fields.ts";
+import { resolvedOf } from "../../../view/value.ts";
 import { unexplainedCode } from "../../changes/diagnostics.ts";
 import { sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import { type InventoryItem, inventoryOf } from "../deployments/inventory.ts";

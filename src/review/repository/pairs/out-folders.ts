@@ -3,15 +3,15 @@
  * relative data folder such as ./volumes then means a different place on each side.
  */
 
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Files } from "../../../base/host/host.ts";
 import type { Load } from "../../../base/text/source.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { gitOpsOf } from "../../../compiler/model/gitops.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { namespaceOf, outOf, releaseOf } from "../../../compiler/model/target-settings.ts";
-import { joinEnvFiles, readEnvFiles } from "../../../compiler/project/env-files.ts";
-import { kindOf } from "../../../compiler/read/kubernetes/tool-object.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { gitOpsOf } from "../../../ir/gitops.ts";
+import type { Resolved } from "../../../ir/origins.ts";
+import { namespaceOf, outOf, releaseOf } from "../../../ir/target-settings.ts";
+import { kindOf } from "../../../view/kubernetes/tool-object.ts";
+import { joinEnvFiles, readEnvFiles } from "../../../view/project/env-files.ts";
+import { currentText } from "../../../view/value.ts";
 import { snapshotsIn } from "../../changes/files/folder.ts";
 import { type Snapshot, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import type { OutputPlacement } from "../../changes/files/versions.ts";

@@ -5,8 +5,8 @@
 
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import type { Resolved } from "../../../compiler/model/origins.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
+import { isSame } from "../../../base/fields.ts";
+import type { Resolved } from "../../../ir/origins.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { Inventory, InventoryItem } from "../deployments/inventory.ts";
 import type { MatchedVersions, Matches } from "./matching.ts";

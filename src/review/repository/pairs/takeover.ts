@@ -4,10 +4,10 @@
  */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { namespaceOf } from "../../../compiler/model/target-settings.ts";
-import { hostOf } from "../../../compiler/read/cluster/stores.ts";
-import { currentText, isSameResolved, resolvedOf } from "../../../compiler/read/value.ts";
-import { storeOf, type View } from "../../../compiler/read/view.ts";
+import { namespaceOf } from "../../../ir/target-settings.ts";
+import { hostOf } from "../../../view/cluster/stores.ts";
+import { currentText, isSameResolved, resolvedOf } from "../../../view/value.ts";
+import { storeOf, type View } from "../../../view/view.ts";
 import { worstRank } from "../../changes/compare.ts";
 import type { Difference } from "../../changes/difference.ts";
 import {

@@ -47,11 +47,7 @@ export async function otherVersionOf(
   const source = reading.given.load?.(name, sources[0]);
   if (source === undefined || "problem" in source) return undefined;
 
-  const found = (await import("../../../compiler/read/find/variants.ts")).variantOf(
-    source,
-    reading,
-    view,
-  );
+  const found = (await import("../../../view/find/variants.ts")).variantOf(source, reading, view);
   const side = found && { ...base.side, files: [{ ...source, path: name }], found };
   return side && { path: source.name, inside: variant.inside, side };
 }

@@ -2,14 +2,7 @@
  * Works out the arguments that Argo CD, Flux or helmfile passes to Helm for a chart of the repository, so that `diff`
  * can render the chart in the same way. An input that cannot be reproduced is named in `missingInput`.
  */
-import {
-  entriesAt,
-  flagAt,
-  get,
-  itemsAt,
-  textAt,
-  type YamlNode,
-} from "../../../compiler/read/node.ts";
+import { entriesAt, flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import type { Tree } from "../files/tree.ts";
 import type { Controller } from "../inputs/controllers.ts";
 import { anyOf } from "../inputs/input.ts";

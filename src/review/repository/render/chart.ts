@@ -2,7 +2,7 @@
  * Prepares a run of `helm template` on a chart of the repository. Each file that Helm would load is checked to be
  * inside the repository, and is added to the copy on which Helm runs. No dependency is ever fetched.
  */
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import type { RenderArguments } from "../session.ts";
 import {
   type CheckedJob,

@@ -6,8 +6,8 @@ import type { CopiedFile, Files, RenderJob } from "../../../base/host/host.ts";
 import { isWrittenInside, staysInside } from "../../../base/host/paths.ts";
 import { positionAt } from "../../../base/text/lines.ts";
 import type { Span } from "../../../base/text/source.ts";
-import type { YamlFile } from "../../../compiler/read/node.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import type { YamlFile } from "../../../view/node.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 
 /** Why a side is not rendered. The message is a clause for the user, and quotes nothing from a file. */
 export class NotRendered extends Error {

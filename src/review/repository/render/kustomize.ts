@@ -8,16 +8,9 @@ import {
   type Reference,
   referencesOf,
   unknownKeyOf,
-} from "../../../compiler/read/kubernetes/kustomization-references.ts";
-import {
-  get,
-  itemsAt,
-  merged,
-  nodeOf,
-  textAt,
-  type YamlNode,
-} from "../../../compiler/read/node.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+} from "../../../view/kubernetes/kustomization-references.ts";
+import { get, itemsAt, merged, nodeOf, textAt, type YamlNode } from "../../../view/node.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import { isInside } from "../files/sources.ts";
 import {
   type CheckedJob,

@@ -2,9 +2,9 @@
 
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile, Span } from "../../../base/text/source.ts";
-import { objectsIn } from "../../../compiler/read/kubernetes/objects.ts";
-import { entriesAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { objectsIn } from "../../../view/kubernetes/objects.ts";
+import { entriesAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 
 const readObjects = once((output: SourceFile) => objectsIn([loadYaml(output).value ?? []].flat()));
 

@@ -3,9 +3,9 @@
  * the outputs. A repository is untrusted, so the references of both sides are checked before any program starts.
  */
 
+import { isSame } from "../../../base/fields.ts";
 import { GitError, HostError, type Renderer, type RenderJob } from "../../../base/host/host.ts";
-import { isSame } from "../../../compiler/read/fields.ts";
-import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { loadYaml } from "../../../view/yaml.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { Root } from "../inputs/input.ts";
 import { compareTexts } from "../pipeline.ts";

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: variables of Compose
 /** The conditions of the isolation pass, on YAML files. */
-import { manifests, values, yamlOf } from "../../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, values, yamlOf } from "../../../../src/advice/rules/yaml-examples.ts";
 import { app, emitted, role, seaweed, stopped, withNetworks } from "./services.ts";
 import { checkYaml, testRules } from "./support.ts";
 

@@ -1,10 +1,5 @@
 /** The conditions of the order pass, on YAML files. */
-import {
-  manifests,
-  object,
-  resource,
-  values,
-} from "../../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, object, resource, values } from "../../../../src/advice/rules/yaml-examples.ts";
 import { app, role, stopped } from "./services.ts";
 import { checkYaml, testRules } from "./support.ts";
 

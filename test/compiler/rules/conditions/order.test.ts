@@ -1,7 +1,7 @@
 /** The conditions of the order pass, on programs. */
 import { expect, test } from "vitest";
-import { findCycles } from "../../../../src/compiler/rules/order/cycles.ts";
-import { blockedByCycle, startOrder } from "../../../../src/compiler/rules/order/stages.ts";
+import { findCycles } from "../../../../src/compiler/passes/order/cycles.ts";
+import { blockedByCycle, startOrder } from "../../../../src/compiler/passes/order/stages.ts";
 import { checkProgram, testRules } from "./support.ts";
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket copies; credentials secret copies } }';

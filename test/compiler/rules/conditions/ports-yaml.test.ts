@@ -1,11 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: variables of Compose
 /** The conditions of the ports pass, on YAML files. */
-import {
-  manifests,
-  object,
-  resource,
-  values,
-} from "../../../../src/compiler/rules/yaml-examples.ts";
+import { manifests, object, resource, values } from "../../../../src/advice/rules/yaml-examples.ts";
 import { app, seaweed, stopped } from "./services.ts";
 import { checkYaml, testRules } from "./support.ts";
 

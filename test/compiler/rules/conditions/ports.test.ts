@@ -1,7 +1,7 @@
 /** The conditions of the ports pass, on programs. */
 import { expect, test } from "vitest";
-import { programOf } from "../../../../src/compiler/rules/examples.ts";
-import { mayHaveReplicas } from "../../../../src/compiler/rules/ports/shared-host-port.ts";
+import { programOf } from "../../../../src/advice/rules/examples.ts";
+import { mayHaveReplicas } from "../../../../src/compiler/passes/ports/shared-host-port.ts";
 import { compileText } from "../../../support/compile.ts";
 import { checkProgram, clusters, inOwnFiles, testRules } from "./support.ts";
 

@@ -1,5 +1,5 @@
 /** Parts of Compose files, as lines for `yamlOf`. */
-import { yamlOf } from "../../../../src/compiler/rules/yaml-examples.ts";
+import { yamlOf } from "../../../../src/advice/rules/yaml-examples.ts";
 
 export const stopped = "deploy: { replicas: 0 }";
 

@@ -5,17 +5,17 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { programOf } from "../../../../src/advice/rules/examples.ts";
+import { fileRules } from "../../../../src/advice/rules/file-rules.ts";
+import { rules } from "../../../../src/advice/rules/index.ts";
+import { yamlOf } from "../../../../src/advice/rules/yaml-examples.ts";
 import { createCollector, isError } from "../../../../src/base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../../../src/base/text/source.ts";
-import { findDeployments } from "../../../../src/compiler/read/find/deployments.ts";
-import { programOf } from "../../../../src/compiler/rules/examples.ts";
-import { fileRules } from "../../../../src/compiler/rules/file-rules.ts";
-import { rules } from "../../../../src/compiler/rules/index.ts";
-import { createSpanReport } from "../../../../src/compiler/rules/rule.ts";
-import { yamlOf } from "../../../../src/compiler/rules/yaml-examples.ts";
+import { createSpanReport } from "../../../../src/compiler/passes/rule.ts";
 import { objectsBeside } from "../../../../src/review/lint/beside.ts";
 import { contextOf } from "../../../../src/review/lint/context.ts";
 import { targetEntries } from "../../../../src/review/targets.ts";
+import { findDeployments } from "../../../../src/view/find/deployments.ts";
 import { checkResolution, resolveSources } from "../../../support/compile.ts";
 
 const isUpdate = process.env.UPDATE === "1";

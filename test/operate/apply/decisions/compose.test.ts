@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { renderNotice } from "../../../../src/base/diagnostics/notice.ts";
-import { known } from "../../../../src/compiler/read/value.ts";
 import { warnOfIncludedPaths } from "../../../../src/operate/apply/compose/checks.ts";
 import { findDependents, parseDryRun } from "../../../../src/operate/apply/compose/dry-run.ts";
 import {
@@ -21,6 +20,7 @@ import { pickCrashLines } from "../../../../src/operate/cluster/crash-log.ts";
 import { containerOf } from "../../../../src/operate/cluster/docker/containers.ts";
 import { chooseEngine, Engine } from "../../../../src/operate/cluster/docker/engine.ts";
 import { isProvablyOurs } from "../../../../src/operate/cluster/docker/ownership.ts";
+import { known } from "../../../../src/view/value.ts";
 import { variable } from "../../../review/import/files.ts";
 
 const hosts = "localhost,etcd,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,";

@@ -1,6 +1,6 @@
 /** What `apply` decides about a Helm release: whether it exists, what may be deleted, and what a patch costs. */
 import { describe, expect, test } from "vitest";
-import { graceFields } from "../../../../src/compiler/model/chart-patches.ts";
+import { graceFields } from "../../../../src/ir/chart-patches.ts";
 import {
   findOtherRestarts,
   hasOtherTemplates,

@@ -17,7 +17,7 @@ once.mockRestore();
 const [living, dead] = [process.pid, spawnSync("true").pid];
 const ofThisRun = labelProcess(environment)["milvusc.process"];
 
-const askShell = `. src/compiler/emit/scripts/docker/lock.sh
+const askShell = `. targets/shared/scripts/docker/lock.sh
 container_label() { printenv "label_$2" || true; }
 lock_holder=ada@laptop
 has_ended lock`;

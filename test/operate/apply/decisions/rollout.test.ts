@@ -2,11 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { known } from "../../../../src/compiler/read/value.ts";
 import { readDowngrade } from "../../../../src/operate/apply/kubernetes/downgrade.ts";
 import { judgeResource } from "../../../../src/operate/apply/kubernetes/operator-rollout.ts";
 import { progressOf } from "../../../../src/operate/apply/kubernetes/rollout.ts";
 import { printStep } from "../../../../src/operate/apply/steps/print.ts";
+import { known } from "../../../../src/view/value.ts";
 
 const now = 1000;
 const ago = (seconds) => new Date((now - seconds) * 1000).toISOString();

@@ -1,11 +1,11 @@
 /** How the rows and the login after a procedure decide its outcome. Milvus answers through `docker exec curl`. */
 
 import { expect, test } from "vitest";
-import { normalizeKey } from "../../../../src/compiler/catalog/configuration.ts";
-import { known } from "../../../../src/compiler/read/value.ts";
+import { normalizeKey } from "../../../../src/catalog/configuration.ts";
 import { takeBaseline, verifyResult } from "../../../../src/operate/apply/procedures/verify.ts";
 import { Engine } from "../../../../src/operate/cluster/docker/engine.ts";
 import { endOfReply } from "../../../../src/operate/cluster/inside/rest.ts";
+import { known } from "../../../../src/view/value.ts";
 
 const container = {
   Id: "1",

@@ -1,7 +1,7 @@
 /** The comparison of values that `diff`, `doctor` and `apply` share, and its lines in a plan. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { isSame } from "../../../../src/compiler/read/fields.ts";
+import { isSame } from "../../../../src/base/fields.ts";
 import { changedFields, printField } from "../../../../src/operate/apply/fields.ts";
 
 const mount = (mountPath: string, subPath: string) => ({ name: "files", mountPath, subPath });

@@ -2,8 +2,8 @@
 import { symlinkSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { finalStopSeconds } from "../../../../src/compiler/emit/steps.ts";
 import { cksum } from "../../../../src/operate/procedures/cksum.ts";
+import { finalStopSeconds } from "../../../../targets/shared/steps.ts";
 import { messagesOf } from "../../../support/printed.ts";
 import {
   atStart,

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createMachine } from "../../../../src/base/host/machine.ts";
 import { chooseEngine } from "../../../../src/operate/cluster/docker/engine.ts";
 
-const source = join(import.meta.dirname, "../../../../src/compiler/emit/scripts/backup");
+const source = join(import.meta.dirname, "../../../../targets/shared/scripts/backup");
 
 function engine(listing = "none", provider = "Docker Compose version v2.26.1"): string {
   return `case "$*" in

@@ -1,8 +1,8 @@
 /** Asks the server whether it admits the new pods. It accepts a workload even if it will refuse each of its pods. */
 
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";

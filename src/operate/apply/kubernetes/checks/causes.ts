@@ -1,9 +1,9 @@
 /** Says why a workload is not ready, in the words of Kubernetes. */
 
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
-import { lacksMatchingPeers } from "../../../../compiler/catalog/stores/minio-peers.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { healVariables } from "../../../../catalog/stores/healing.ts";
+import { lacksMatchingPeers } from "../../../../catalog/stores/minio-peers.ts";
 import { describeFault, isCrash, shorten } from "../../../cluster/condition.ts";
 import { readCrashLines } from "../../../cluster/crash-log.ts";
 import { kinds } from "../../../cluster/kubernetes/kinds.ts";

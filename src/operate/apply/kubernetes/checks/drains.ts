@@ -1,10 +1,11 @@
 /** Warns before a first start if a node would hold more members of a store than its disruption budget lets go. */
+
+import { type Part, topologyOf } from "../../../../advice/survival/topology.ts";
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { safeMembers } from "../../../../compiler/catalog/catalog.ts";
-import { productOf } from "../../../../compiler/catalog/products.ts";
-import type { Deployment } from "../../../../compiler/model/schema.ts";
-import { allowedEvictions, fullestDomain } from "../../../../compiler/survival/members.ts";
-import { type Part, topologyOf } from "../../../../compiler/survival/topology.ts";
+import { safeMembers } from "../../../../catalog/catalog.ts";
+import { productOf } from "../../../../catalog/products.ts";
+import { allowedEvictions, fullestDomain } from "../../../../catalog/stores/spare-members.ts";
+import type { Deployment } from "../../../../ir/schema.ts";
 import { zoneOf } from "../../../cluster/kubernetes/nodes.ts";
 import type { Findings } from "../../installer.ts";
 import type { Situation } from "./situation.ts";

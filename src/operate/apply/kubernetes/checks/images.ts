@@ -1,8 +1,8 @@
 /** Lets a node get each new image, in a pod that runs nothing. Only it knows its mirrors and loaded images. */
 
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
 import { contentHash } from "../../../../base/text/hash.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import { parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";

@@ -1,11 +1,5 @@
 /** The workloads that the Milvus operator makes of a resource. It has no dry run, so they are estimated. */
-import {
-  type Fields,
-  fieldsOf,
-  isSame,
-  listOf,
-  without,
-} from "../../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, isSame, listOf, without } from "../../../../base/fields.ts";
 import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import type { Rollout } from "./planned-rollout.ts";
 import { findTemplate, parsePodSpec, sumResources } from "./pods.ts";

@@ -1,6 +1,7 @@
 /** The pods that the scheduler will get: as admission will have changed them, and with their volumes. */
+
+import { type Fields, fieldsOf, listOf } from "../../../../base/fields.ts";
 import { compareText } from "../../../../base/text/lists.ts";
-import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import {
   kinds,
   type Scheduling,

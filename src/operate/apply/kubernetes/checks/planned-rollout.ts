@@ -1,5 +1,5 @@
 /** What the steps do to the pods of one workload. */
-import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
+import { fieldsOf, isSame } from "../../../../base/fields.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { findTemplate } from "./pods.ts";
 

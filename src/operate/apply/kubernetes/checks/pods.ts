@@ -1,7 +1,7 @@
 /** The fields of pods and of their templates that the checks and the wait read. */
 import * as z from "zod/mini";
-import { parseQuantity } from "../../../../compiler/model/quantity.ts";
-import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf } from "../../../../base/fields.ts";
+import { parseQuantity } from "../../../../ir/quantity.ts";
 import { toReplica } from "../../../cluster/components.ts";
 import { type Condition, isCrash, isPullFailure } from "../../../cluster/condition.ts";
 import { kinds } from "../../../cluster/kubernetes/kinds.ts";

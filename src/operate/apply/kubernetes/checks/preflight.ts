@@ -1,8 +1,8 @@
 /** The checks before the first change, for all installers on Kubernetes. */
 
 import { defineNotices, message, uniqueNotices } from "../../../../base/diagnostics/notice.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { Built } from "../../../cluster/built.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import type { Findings } from "../../installer.ts";

@@ -1,6 +1,6 @@
 /** Adds up what the steps need of each ResourceQuota. A dry run cannot, because it tries one object at a time. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, listOf } from "../../../../base/fields.ts";
 import {
   findSame,
   isWorkload,

@@ -1,11 +1,12 @@
 /** Warns of nodes that are not ready, and before a first start of too few nodes or zones. It refuses nothing. */
+
+import { domainsOf } from "../../../../advice/survival/failures.ts";
+import { nodeLabelsOf, type Part, topologyOf } from "../../../../advice/survival/topology.ts";
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
+import { isSame } from "../../../../base/fields.ts";
 import { counted, listed } from "../../../../base/text/lists.ts";
-import type { Deployment } from "../../../../compiler/model/schema.ts";
-import { topologyKeys } from "../../../../compiler/model/target-settings.ts";
-import { isSame } from "../../../../compiler/read/fields.ts";
-import { domainsOf } from "../../../../compiler/survival/failures.ts";
-import { nodeLabelsOf, type Part, topologyOf } from "../../../../compiler/survival/topology.ts";
+import type { Deployment } from "../../../../ir/schema.ts";
+import { topologyKeys } from "../../../../ir/target-settings.ts";
 import { type Node, scheduling } from "../../../cluster/kubernetes/kinds.ts";
 import { admits, countDomains } from "../../../cluster/kubernetes/nodes.ts";
 import type { Findings } from "../../installer.ts";

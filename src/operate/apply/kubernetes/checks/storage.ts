@@ -1,8 +1,8 @@
 /** Warns about PVCs that no StorageClass serves. It refuses nothing, because volumes can be made by hand. */
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import type { View } from "../../../../view/view.ts";
 import { type KubeObject, wasNeverBound } from "../../../cluster/kubernetes/objects.ts";
 import type { Findings } from "../../installer.ts";
 import { listTemplates, readDisk } from "../disks/requests.ts";

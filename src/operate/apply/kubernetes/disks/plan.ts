@@ -1,11 +1,11 @@
 /** Plans the changes of disks that move no data: a larger size, naming their class, and replacing unbound PVCs. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
 import { grownClaim } from "../../../../review/changes/kinds/claims.ts";
 import { isOnlyAbout } from "../../../../review/changes/subject.ts";
+import type { View } from "../../../../view/view.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { findSame, type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
 import { type Installed, objectChange } from "../../installer.ts";

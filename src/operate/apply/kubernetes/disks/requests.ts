@@ -1,8 +1,8 @@
 /** Pairs each disk that the files ask for with the real PVCs. The cluster may be running or stopped. */
 import * as z from "zod/mini";
-import { parseQuantity } from "../../../../compiler/model/quantity.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
+import { parseQuantity } from "../../../../ir/quantity.ts";
+import type { View } from "../../../../view/view.ts";
 import { findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import type { Owner } from "../../../cluster/kubernetes/ownership.ts";
 import { isClaim, sortClaims, usesClaim } from "../pruning/claims.ts";

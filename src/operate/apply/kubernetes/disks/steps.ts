@@ -1,7 +1,7 @@
 /** The steps that resize a PVC and create a StatefulSet again, and their dry runs. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
+import { without } from "../../../../base/fields.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { without } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, lastAppliedKey, titleOf } from "../../../cluster/kubernetes/objects.ts";

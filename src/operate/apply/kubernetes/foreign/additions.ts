@@ -1,5 +1,5 @@
 /** Names what others have added to the cluster: fields and autoscalers. Both stay. */
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   findSame,

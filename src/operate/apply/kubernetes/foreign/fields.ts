@@ -1,6 +1,7 @@
 /** Finds the fields that a person has added to our objects. kubectl and Helm keep them, so no dry run shows them. */
+
+import { type Fields, fieldsOf, isSame, listOf } from "../../../../base/fields.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import { type Fields, fieldsOf, isSame, listOf } from "../../../../compiler/read/fields.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   findSame,

@@ -2,13 +2,13 @@
 import { listEntries } from "../../../../base/host/entries.ts";
 import type { Files } from "../../../../base/host/host.ts";
 import type { CopiedFiles } from "../../../../base/host/temporary-copy.ts";
+import { topOf } from "../../../../review/repository/files/sources.ts";
 import {
   kustomizationNames,
   referencesOf,
-} from "../../../../compiler/read/kubernetes/kustomization-references.ts";
-import { entriesAt, fileOf, type YamlNode } from "../../../../compiler/read/node.ts";
-import { loadYaml } from "../../../../compiler/read/yaml.ts";
-import { topOf } from "../../../../review/repository/files/sources.ts";
+} from "../../../../view/kubernetes/kustomization-references.ts";
+import { entriesAt, fileOf, type YamlNode } from "../../../../view/node.ts";
+import { loadYaml } from "../../../../view/yaml.ts";
 import type { Built } from "../../../cluster/built.ts";
 
 export interface Overlay {

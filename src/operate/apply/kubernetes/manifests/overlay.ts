@@ -1,8 +1,8 @@
 /** Gives the emitted objects the patches of the user's overlay. Its other objects are left to the user. */
 import { inTemporaryCopy } from "../../../../base/host/temporary-copy.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { ownerKey } from "../../../../compiler/model/owner-mark.ts";
-import { loadYaml } from "../../../../compiler/read/yaml.ts";
+import { ownerKey } from "../../../../ir/owner-mark.ts";
+import { loadYaml } from "../../../../view/yaml.ts";
 import {
   findSame,
   type KubeObject,

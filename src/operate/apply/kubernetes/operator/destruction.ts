@@ -1,8 +1,8 @@
 /** Plans `destroy` for the operator's resource. Source: `Finalize` in the operator's pkg/controllers/milvus.go. */
 
-import { type Fields, fieldsOf } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
-import { reader } from "../../../../review/readers/operator/reader.ts";
+import { type Fields, fieldsOf } from "../../../../base/fields.ts";
+import { reader } from "../../../../view/readers/operator/reader.ts";
+import type { View } from "../../../../view/view.ts";
 import type { Built } from "../../../cluster/built.ts";
 import { parseStoredManifest } from "../../../cluster/helm/stored-manifest.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";

@@ -1,11 +1,11 @@
 /** The object store that the operator installs as the Helm release NAME-minio: whether it would start, and its stop. */
 
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
-import { firstSiloOperator, isSiloImage } from "../../../../compiler/catalog/charts/silo.ts";
-import { imageOf } from "../../../../compiler/catalog/images.ts";
-import { compareVersions } from "../../../../compiler/catalog/version.ts";
-import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { type Fields, fieldsOf, listOf } from "../../../../base/fields.ts";
+import { firstSiloOperator, isSiloImage } from "../../../../catalog/charts/silo.ts";
+import { imageOf } from "../../../../catalog/images.ts";
+import { compareVersions } from "../../../../catalog/version.ts";
+import type { View } from "../../../../view/view.ts";
 import type { Built } from "../../../cluster/built.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { isWorkload, type KubeObject } from "../../../cluster/kubernetes/objects.ts";

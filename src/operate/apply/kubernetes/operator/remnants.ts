@@ -2,10 +2,10 @@
 
 import { leftovers } from "../../../../../targets/operator/leftovers.ts";
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
-import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { fieldsOf, isSame } from "../../../../base/fields.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
 import { labelOf } from "../../../../review/changes/subject.ts";
+import type { View } from "../../../../view/view.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../../cluster/kubernetes/objects.ts";
 import { type FieldChange, objectEffect } from "../../fields.ts";

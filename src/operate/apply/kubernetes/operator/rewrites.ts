@@ -2,8 +2,9 @@
  * The operator writes its resource back from Go types. That drops `false` and 0, and respells quantities. kubectl would
  * set these fields again on each run, although they mean the same.
  */
-import { parseQuantity } from "../../../../compiler/model/quantity.ts";
-import { fieldsOf, isSame, listOf } from "../../../../compiler/read/fields.ts";
+
+import { fieldsOf, isSame, listOf } from "../../../../base/fields.ts";
+import { parseQuantity } from "../../../../ir/quantity.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 
 /** The operator keeps these maps as they are. */

@@ -1,8 +1,8 @@
 /** The Secret with the login of the operator's object store. The operator itself never changes it. */
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { firstSiloOperator, siloKeys } from "../../../../compiler/catalog/charts/silo.ts";
-import { objectKeys } from "../../../../compiler/catalog/charts/traps.ts";
+import { firstSiloOperator, siloKeys } from "../../../../catalog/charts/silo.ts";
+import { objectKeys } from "../../../../catalog/charts/traps.ts";
 import type { Built } from "../../../cluster/built.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import type { Findings, Refusal } from "../../installer.ts";

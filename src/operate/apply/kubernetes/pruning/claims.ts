@@ -1,7 +1,7 @@
 /** Decides which PVCs are of this cluster. A name alone proves nothing: `milvus-2` may be a neighbour's. */
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
+import type { View } from "../../../../view/view.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   isWorkload,

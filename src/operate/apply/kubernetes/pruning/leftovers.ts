@@ -1,9 +1,10 @@
 /** Decides which of the objects that the files no longer have are removed, and in which order. */
+
+import { apiVersions } from "../../../../../targets/shared/kubernetes/objects.ts";
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
-import { productOf } from "../../../../compiler/catalog/products.ts";
-import { apiVersions } from "../../../../compiler/emit/kubernetes/objects.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import { storeKinds } from "../../../../compiler/read/view.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
+import { productOf } from "../../../../catalog/products.ts";
+import { storeKinds } from "../../../../view/view.ts";
 import { milvusIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import {
   findSame,

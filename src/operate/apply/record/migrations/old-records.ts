@@ -1,6 +1,6 @@
 /** Converts the saved state that earlier releases of milvusc wrote, so that other code only sees today's fields. */
 
-import { rootPasswordKey } from "../../../../compiler/catalog/configuration.ts";
+import { rootPasswordKey } from "../../../../catalog/configuration.ts";
 import type { DataRecord, DiskSummary, Summary } from "../format.ts";
 import { storePasswordKey } from "../passwords.ts";
 import { mapDisks } from "../records.ts";

@@ -4,11 +4,11 @@
  */
 
 import { counted } from "../../../../base/text/lists.ts";
-import { clientPort, metricsPort, restPort } from "../../../../compiler/catalog/milvus/roles.ts";
-import { hasFeature } from "../../../../compiler/catalog/version.ts";
-import { catalogVersion, versionOf } from "../../../../compiler/read/cluster/cluster.ts";
-import { known } from "../../../../compiler/read/value.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { clientPort, metricsPort, restPort } from "../../../../catalog/milvus/roles.ts";
+import { hasFeature } from "../../../../catalog/version.ts";
+import { catalogVersion, versionOf } from "../../../../view/cluster/cluster.ts";
+import { known } from "../../../../view/value.ts";
+import type { View } from "../../../../view/view.ts";
 import { readServedCertificate, servesTls } from "../../../cluster/inside/certificate.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
 import { type Result, senderFor } from "../../../cluster/inside/rest.ts";

@@ -1,10 +1,10 @@
 /** Asks each container of a store whether it answers. probe-stores.ts asks at the addresses that Milvus has. */
 
-import { minioServer } from "../../../../compiler/catalog/components/minio.ts";
-import { productOf } from "../../../../compiler/catalog/products.ts";
-import { s3PortOf } from "../../../../compiler/read/cluster/object-servers.ts";
-import { currentText, known } from "../../../../compiler/read/value.ts";
-import { settingOf, type View } from "../../../../compiler/read/view.ts";
+import { minioServer } from "../../../../catalog/components/minio.ts";
+import { productOf } from "../../../../catalog/products.ts";
+import { s3PortOf } from "../../../../view/cluster/object-servers.ts";
+import { currentText, known } from "../../../../view/value.ts";
+import { settingOf, type View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";

@@ -1,9 +1,9 @@
 /** Reads just enough of etcd and of the object store to tell whether one has lost its data, or is an older copy. */
 
 import { compareText, uniqueBy } from "../../../../base/text/lists.ts";
-import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { isLikeMinio } from "../../../../catalog/products.ts";
+import { currentText } from "../../../../view/value.ts";
+import type { View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import { isCertain, type Keys, keysOf } from "../../../cluster/inside/etcd-keys.ts";
 import type { Exec, Inside } from "../../../cluster/inside/fetch.ts";

@@ -1,10 +1,10 @@
 /** Sees whether the kernel really syncs the folders that a container gives to `chattr +S`, which fails in silence. */
 
-import { durabilityOf, listSyncedFolders } from "../../../../compiler/catalog/stores/durability.ts";
-import { commandVariable } from "../../../../compiler/model/start-script.ts";
-import { syncsFolders } from "../../../../compiler/read/cluster/sync.ts";
-import { isWithin } from "../../../../compiler/read/paths.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { durabilityOf, listSyncedFolders } from "../../../../catalog/stores/durability.ts";
+import { commandVariable } from "../../../../ir/start-script.ts";
+import { syncsFolders } from "../../../../view/cluster/sync.ts";
+import { isWithin } from "../../../../view/paths.ts";
+import type { View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";

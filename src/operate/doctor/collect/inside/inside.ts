@@ -1,7 +1,7 @@
 /** Asks the running containers of a cluster, by `exec`. The answers are written into the containers. */
 
 import type { Ended } from "../../../../base/host/machine.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import type { View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import { databasesIn } from "../../../cluster/inside/etcd-keys.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";

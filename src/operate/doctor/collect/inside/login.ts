@@ -1,6 +1,6 @@
 /** Chooses the doctor's login, and finds out what Milvus makes of it. */
 
-import { readStamp } from "../../../../compiler/emit/stamp.ts";
+import { readStamp } from "../../../../../targets/shared/stamp.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";
 import { isDisliked, isLoginRejected, type Result } from "../../../cluster/inside/rest.ts";
 import type { ClientRequest } from "../../../cluster/observations/client-request.ts";

@@ -1,5 +1,5 @@
 /** Reads what `/metrics` of etcd and of Milvus print. */
-import type { MetricName } from "../../../../compiler/catalog/milvus/exported-metrics.ts";
+import type { MetricName } from "../../../../catalog/milvus/exported-metrics.ts";
 import type { Channels, Container, Etcd } from "../../../cluster/observations/observations.ts";
 
 interface Sample {

@@ -1,10 +1,10 @@
 /** Compares the disks of MinIO's members. It reads only the names of folders, because a read heals its object. */
 
 import { counted } from "../../../../base/text/lists.ts";
-import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
-import { healFiles, isOneErasureSet } from "../../../../compiler/catalog/stores/healing.ts";
-import { parityOf } from "../../../../compiler/catalog/stores/object-stores.ts";
-import { expandRanges } from "../../../../compiler/read/cluster/commands.ts";
+import { isLikeMinio } from "../../../../catalog/products.ts";
+import { healFiles, isOneErasureSet } from "../../../../catalog/stores/healing.ts";
+import { parityOf } from "../../../../catalog/stores/object-stores.ts";
+import { expandRanges } from "../../../../view/cluster/commands.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";

@@ -1,8 +1,8 @@
 /** Asks each store the way Milvus does: from its container, at the address that it has. */
 
-import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
-import { isSame } from "../../../../compiler/read/fields.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { isSame } from "../../../../base/fields.ts";
+import { hostOf } from "../../../../view/cluster/stores.ts";
+import type { View } from "../../../../view/view.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
 import type { Container, StoreProbe } from "../../../cluster/observations/observations.ts";
 import { subject } from "../../../cluster/observations/skipped-checks.ts";

@@ -1,7 +1,7 @@
 /** Reads as a client does: the load state of the collections, and one key of the loaded ones. It loads nothing. */
 
+import { fieldsOf } from "../../../../base/fields.ts";
 import { compareText } from "../../../../base/text/lists.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import { errorCodes, type Request, type Result } from "../../../cluster/inside/rest.ts";
 import {
   type Client,

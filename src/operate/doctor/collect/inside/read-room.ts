@@ -1,7 +1,7 @@
 /** Reads how full a node is, from its kernel. That needs no metrics server, and no engine's own idea of memory. */
 
-import { crowdedRoles, leastShare } from "../../../../compiler/catalog/milvus/headroom.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { crowdedRoles, leastShare } from "../../../../catalog/milvus/headroom.ts";
+import type { View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import { fetchFrom, type Inside } from "../../../cluster/inside/fetch.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";

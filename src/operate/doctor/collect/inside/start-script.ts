@@ -1,6 +1,6 @@
 /** Finds out whether the data check runs under Helm or the operator, where Milvus also starts without it. */
 
-import { leadsToDataCheck, startFolders } from "../../../../compiler/model/start-script.ts";
+import { leadsToDataCheck, startFolders } from "../../../../ir/start-script.ts";
 import { insideCommands } from "../../../cluster/commands.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";

@@ -6,25 +6,21 @@
 
 import { once, oncePerText } from "../../../../base/text/once.ts";
 import { spanOf } from "../../../../base/text/source.ts";
-import { separateCoordinators } from "../../../../compiler/catalog/milvus/roles.ts";
-import { findLine, lines } from "../../../../compiler/catalog/version.ts";
-import { isOwnHost } from "../../../../compiler/model/hosts.ts";
-import {
-  catalogVersion,
-  plainWorkload,
-  versionOf,
-} from "../../../../compiler/read/cluster/cluster.ts";
-import { dialledStores } from "../../../../compiler/read/cluster/dialled.ts";
+import { separateCoordinators } from "../../../../catalog/milvus/roles.ts";
+import { findLine, lines } from "../../../../catalog/version.ts";
+import { isOwnHost } from "../../../../ir/hosts.ts";
+import { catalogVersion, plainWorkload, versionOf } from "../../../../view/cluster/cluster.ts";
+import { dialledStores } from "../../../../view/cluster/dialled.ts";
 import {
   configPaths,
   configure,
   type Layer,
   layerOfNode,
-} from "../../../../compiler/read/cluster/settings.ts";
-import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
-import { currentText, known } from "../../../../compiler/read/value.ts";
-import type { Store, View, Workload } from "../../../../compiler/read/view.ts";
-import { loadYaml } from "../../../../compiler/read/yaml.ts";
+} from "../../../../view/cluster/settings.ts";
+import { hostOf } from "../../../../view/cluster/stores.ts";
+import { currentText, known } from "../../../../view/value.ts";
+import type { Store, View, Workload } from "../../../../view/view.ts";
+import { loadYaml } from "../../../../view/yaml.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";

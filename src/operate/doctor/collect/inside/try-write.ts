@@ -1,6 +1,6 @@
 /** `doctor --write`: takes a scratch collection from its creation to a search, and drops it. */
 
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
 import { errorCodes, type Request, type Result } from "../../../cluster/inside/rest.ts";
 import {
   type Client,

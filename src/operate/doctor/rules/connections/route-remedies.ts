@@ -1,7 +1,7 @@
 /** How to repair the route from Milvus to a store that is well itself. */
 
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
-import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
+import { hostOf } from "../../../../view/cluster/stores.ts";
 import type { System } from "../../../cluster/system.ts";
 import { type BrokenRoute, portOf, serversOf } from "../../evidence/store-routes.ts";
 import { apply, applyProgram, isKubernetes, type RemedyStep, toolStep } from "../../remedies.ts";

@@ -1,6 +1,6 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
-import { dialsOf } from "../../../../compiler/read/shared-names.ts";
 import type { ForeignStore } from "../../../../review/changes/platform.ts";
+import { dialsOf } from "../../../../view/shared-names.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";
 import { type Member, milvusOf, type System } from "../../../cluster/system.ts";
 import { reclaim } from "../../../platforms/compose/reclaim.ts";

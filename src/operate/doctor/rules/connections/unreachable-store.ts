@@ -1,9 +1,9 @@
 import { listed } from "../../../../base/text/lists.ts";
 import type { Span } from "../../../../base/text/source.ts";
-import { isOwnHost } from "../../../../compiler/model/hosts.ts";
-import { hostOf } from "../../../../compiler/read/cluster/stores.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import { type Store, storeKinds } from "../../../../compiler/read/view.ts";
+import { isOwnHost } from "../../../../ir/hosts.ts";
+import { hostOf } from "../../../../view/cluster/stores.ts";
+import { currentText } from "../../../../view/value.ts";
+import { type Store, storeKinds } from "../../../../view/view.ts";
 import {
   identityOf,
   type Member,

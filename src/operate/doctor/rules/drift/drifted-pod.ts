@@ -1,6 +1,6 @@
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
-import { resolvedOf } from "../../../../compiler/read/value.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
+import { resolvedOf } from "../../../../view/value.ts";
 import { type Member, milvusOf } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { isKubernetes } from "../../remedies.ts";

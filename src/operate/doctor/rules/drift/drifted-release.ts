@@ -1,5 +1,5 @@
-import { get } from "../../../../compiler/read/node.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
+import { get } from "../../../../view/node.ts";
+import { currentText } from "../../../../view/value.ts";
 import { findRollbackTarget } from "../../../cluster/helm/history.ts";
 import { describeDifference } from "../../../cluster/observations/release.ts";
 import type { System } from "../../../cluster/system.ts";

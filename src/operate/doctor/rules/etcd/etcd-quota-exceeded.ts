@@ -1,6 +1,6 @@
 import { shellWord } from "../../../../base/text/shell.ts";
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
-import { etcdOption } from "../../../../compiler/read/cluster/commands.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
+import { etcdOption } from "../../../../view/cluster/commands.ts";
 import type { Etcd } from "../../../cluster/observations/observations.ts";
 import { type Member, milvusOf, type System } from "../../../cluster/system.ts";
 import { describe, logged } from "../../evidence/evidence.ts";

@@ -1,7 +1,4 @@
-import {
-  adviseSuccessor,
-  findWithdrawal,
-} from "../../../../compiler/catalog/stores/withdrawn-images.ts";
+import { adviseSuccessor, findWithdrawal } from "../../../../catalog/stores/withdrawn-images.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import { withReason } from "./queries.ts";

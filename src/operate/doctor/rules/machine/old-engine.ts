@@ -1,5 +1,5 @@
-import { minimumVersions } from "../../../../compiler/catalog/minimum-versions.ts";
-import { get } from "../../../../compiler/read/node.ts";
+import { minimumVersions } from "../../../../catalog/minimum-versions.ts";
+import { get } from "../../../../view/node.ts";
 import { isBefore } from "../../../cluster/docker/versions.ts";
 import { isServing } from "../../../cluster/system.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";

@@ -1,5 +1,5 @@
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
+import { currentText } from "../../../../view/value.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 
 /** Half of what Milvus' manual asks for a standalone. Below it, even a trial runs out. */

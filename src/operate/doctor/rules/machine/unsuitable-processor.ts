@@ -1,5 +1,5 @@
 import { listed } from "../../../../base/text/lists.ts";
-import { get } from "../../../../compiler/read/node.ts";
+import { get } from "../../../../view/node.ts";
 import { isServing, isUnwell, type Member, quoteName } from "../../../cluster/system.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";

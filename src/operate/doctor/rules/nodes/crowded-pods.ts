@@ -1,9 +1,9 @@
+import { causeText, hasPart } from "../../../../advice/rules/survival/wording.ts";
+import { domainsOf, type Failure } from "../../../../advice/survival/failures.ts";
+import { findCrowdings, type Surplus } from "../../../../advice/survival/placement.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
-import { causeText, hasPart } from "../../../../compiler/rules/survival/wording.ts";
-import { domainsOf, type Failure } from "../../../../compiler/survival/failures.ts";
-import { fullestDomain } from "../../../../compiler/survival/members.ts";
-import { findCrowdings, type Surplus } from "../../../../compiler/survival/placement.ts";
+import { fullestDomain } from "../../../../catalog/stores/spare-members.ts";
 import type { Goal } from "../../../cluster/observations/placement.ts";
 import { isStore, type Member, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";

@@ -1,6 +1,6 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
-import { fullestDomain } from "../../../../compiler/survival/members.ts";
+import { fullestDomain } from "../../../../catalog/stores/spare-members.ts";
 import { isStore, type Member, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { chained, type RemedyStep, toolStep } from "../../remedies.ts";

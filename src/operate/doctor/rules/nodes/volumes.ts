@@ -1,6 +1,6 @@
 /** Whether a pod can do without its volumes, and the commands that give it new ones. */
 import { shellWord } from "../../../../base/text/shell.ts";
-import { spareMembers } from "../../../../compiler/survival/members.ts";
+import { spareMembers } from "../../../../catalog/stores/spare-members.ts";
 import type { Objects } from "../../../cluster/observations/observations.ts";
 import type { Member, System } from "../../../cluster/system.ts";
 import { onEach, type RemedyStep, toolStep } from "../../remedies.ts";

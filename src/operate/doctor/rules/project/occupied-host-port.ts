@@ -1,6 +1,6 @@
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { Port } from "../../../../compiler/read/view.ts";
+import { currentText } from "../../../../view/value.ts";
+import type { Port } from "../../../../view/view.ts";
 import type { Container } from "../../../cluster/observations/observations.ts";
 import type { System } from "../../../cluster/system.ts";
 import { hasSignature } from "../../evidence/evidence.ts";

@@ -1,6 +1,6 @@
 import { listed } from "../../../../base/text/lists.ts";
-import { leavesOf } from "../../../../compiler/read/node.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
+import { leavesOf } from "../../../../view/node.ts";
+import { currentText } from "../../../../view/value.ts";
 import { environmentOf } from "../../../cluster/files.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 

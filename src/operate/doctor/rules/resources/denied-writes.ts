@@ -1,4 +1,4 @@
-import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
+import { normalizeKey } from "../../../../catalog/configuration.ts";
 import { settingIn } from "../../../cluster/settings.ts";
 import { milvusOf } from "../../../cluster/system.ts";
 import { quotaStatesOf } from "../../evidence/requests.ts";

@@ -1,10 +1,10 @@
 import { counted } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import type { Span } from "../../../../base/text/source.ts";
-import { familyOf, isLikeMinio } from "../../../../compiler/catalog/products.ts";
-import { reserveName } from "../../../../compiler/catalog/stores/reserve.ts";
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
+import { familyOf, isLikeMinio } from "../../../../catalog/products.ts";
+import { reserveName } from "../../../../catalog/stores/reserve.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
+import { currentText } from "../../../../view/value.ts";
 import { absolutePath } from "../../../cluster/docker/running-view.ts";
 import type { Space } from "../../../cluster/observations/observations.ts";
 import { type Member, quoteName, type System } from "../../../cluster/system.ts";

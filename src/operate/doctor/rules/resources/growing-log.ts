@@ -1,4 +1,4 @@
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
 import { quoteName } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";

@@ -1,4 +1,4 @@
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
 import { type Member, milvusOf, quoteName, type System } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import {

@@ -1,4 +1,4 @@
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
 import { isLooping } from "../../../cluster/condition.ts";
 import { isUnwell, type Member, quoteName, type System } from "../../../cluster/system.ts";
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";

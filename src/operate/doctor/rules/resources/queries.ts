@@ -1,5 +1,5 @@
 import type { Span } from "../../../../base/text/source.ts";
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
 import type { Space } from "../../../cluster/observations/observations.ts";
 import type { Member, System } from "../../../cluster/system.ts";
 import { memoryOf } from "../../evidence/room.ts";

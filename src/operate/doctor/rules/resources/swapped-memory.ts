@@ -1,4 +1,4 @@
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
 import { type Member, milvusOf, quoteName } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { describeFill, findFullNodes, isSwapping, memoryOf } from "../../evidence/room.ts";

@@ -1,6 +1,6 @@
 import { pathWord } from "../../../../base/text/shell.ts";
-import { findLine } from "../../../../compiler/catalog/version.ts";
-import { isWithin } from "../../../../compiler/read/paths.ts";
+import { findLine } from "../../../../catalog/version.ts";
+import { isWithin } from "../../../../view/paths.ts";
 import type { Member, System } from "../../../cluster/system.ts";
 import { hasSignature, loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { plainStep, restart } from "../../remedies.ts";

@@ -1,12 +1,12 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
 import type { Span } from "../../../../base/text/source.ts";
-import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
-import { findLine } from "../../../../compiler/catalog/version.ts";
-import { textAt } from "../../../../compiler/read/node.ts";
-import { isWithin } from "../../../../compiler/read/paths.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { View, Workload } from "../../../../compiler/read/view.ts";
+import { isLikeMinio } from "../../../../catalog/products.ts";
+import { findLine } from "../../../../catalog/version.ts";
+import { textAt } from "../../../../view/node.ts";
+import { isWithin } from "../../../../view/paths.ts";
+import { currentText } from "../../../../view/value.ts";
+import type { View, Workload } from "../../../../view/view.ts";
 import { absolutePath } from "../../../cluster/docker/running-view.ts";
 import { isStore, type Member, quoteName, type System } from "../../../cluster/system.ts";
 import { describe, loggedByUnready, quoted } from "../../evidence/evidence.ts";

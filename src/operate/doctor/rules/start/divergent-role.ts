@@ -1,4 +1,4 @@
-import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
+import { normalizeKey } from "../../../../catalog/configuration.ts";
 import { divergenceOf } from "../../../cluster/settings.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { apply, applyProgram } from "../../remedies.ts";

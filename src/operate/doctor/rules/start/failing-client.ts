@@ -1,6 +1,6 @@
-import { type ClientErrorKind, clientErrors } from "../../../../compiler/catalog/clients/errors.ts";
-import { adviseAddress } from "../../../../compiler/rules/applications/address.ts";
-import { loginIn } from "../../../../compiler/rules/applications/login.ts";
+import { adviseAddress } from "../../../../advice/rules/applications/address.ts";
+import { loginIn } from "../../../../advice/rules/applications/login.ts";
+import { type ClientErrorKind, clientErrors } from "../../../../catalog/clients/errors.ts";
 import type { System } from "../../../cluster/system.ts";
 import type { Failure } from "../../applications/failure.ts";
 import { type Client, guessCause, judgeApplications } from "../../applications/judge.ts";

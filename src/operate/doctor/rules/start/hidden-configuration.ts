@@ -1,4 +1,4 @@
-import { isWithin } from "../../../../compiler/read/paths.ts";
+import { isWithin } from "../../../../view/paths.ts";
 import { sharesLoopback } from "../../evidence/clients.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";

@@ -1,12 +1,12 @@
-import { listed } from "../../../../base/text/lists.ts";
-import { shellWord } from "../../../../base/text/shell.ts";
-import { adviseAddress } from "../../../../compiler/rules/applications/address.ts";
-import { dialsIn } from "../../../../compiler/rules/applications/dials.ts";
+import { adviseAddress } from "../../../../advice/rules/applications/address.ts";
+import { dialsIn } from "../../../../advice/rules/applications/dials.ts";
 import {
   applicationFaults,
   type Fault,
   faultMessages,
-} from "../../../../compiler/rules/applications/faults.ts";
+} from "../../../../advice/rules/applications/faults.ts";
+import { listed } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
 import type { System } from "../../../cluster/system.ts";
 import { type Client, judgeApplications } from "../../applications/judge.ts";
 import {

@@ -1,4 +1,4 @@
-import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { formatAmount } from "../../../../ir/quantity.ts";
 import { killedCode } from "../../../cluster/condition.ts";
 import type { LogEntry } from "../../../cluster/observations/observations.ts";
 import { type Member, type System, stopText } from "../../../cluster/system.ts";

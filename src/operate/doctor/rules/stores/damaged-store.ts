@@ -1,5 +1,5 @@
 import { shellWord } from "../../../../base/text/shell.ts";
-import { damagedWal } from "../../../../compiler/catalog/signatures.ts";
+import { damagedWal } from "../../../../catalog/signatures.ts";
 import { type Member, milvusOf, type System, storeOf } from "../../../cluster/system.ts";
 import { isCurrent, loggedByUnready, type Sighting, sightings } from "../../evidence/evidence.ts";
 import { servesRequests } from "../../evidence/requests.ts";

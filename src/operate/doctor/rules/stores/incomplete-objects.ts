@@ -1,6 +1,6 @@
 import { shellWord } from "../../../../base/text/shell.ts";
-import { minioServer } from "../../../../compiler/catalog/components/minio.ts";
-import { objectPort } from "../../../../compiler/catalog/stores/object-stores.ts";
+import { minioServer } from "../../../../catalog/components/minio.ts";
+import { objectPort } from "../../../../catalog/stores/object-stores.ts";
 import type { Member } from "../../../cluster/system.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { describeHealing, healsItself, isCatchingUp } from "../../evidence/healing.ts";

@@ -1,9 +1,5 @@
-import {
-  findAge,
-  findSizeLimit,
-  hasRetention,
-} from "../../../../compiler/catalog/stores/retention.ts";
-import { settingsOfServer } from "../../../../compiler/read/cluster/retention.ts";
+import { findAge, findSizeLimit, hasRetention } from "../../../../catalog/stores/retention.ts";
+import { settingsOfServer } from "../../../../view/cluster/retention.ts";
 import { settingIn } from "../../../cluster/settings.ts";
 import { isDialled, type Member, milvusOf, type System, storeOf } from "../../../cluster/system.ts";
 import { formatPeriod } from "../../evidence/evidence.ts";

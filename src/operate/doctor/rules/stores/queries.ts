@@ -1,6 +1,6 @@
 /** What several rules ask about the login at the object store. */
-import { isLikeMinio, isSameFamily, productOf } from "../../../../compiler/catalog/products.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
+import { isLikeMinio, isSameFamily, productOf } from "../../../../catalog/products.ts";
+import { currentText } from "../../../../view/value.ts";
 import { type Member, type System, storeOf } from "../../../cluster/system.ts";
 import { logged, type Sighting } from "../../evidence/evidence.ts";
 import { hiddenDefault } from "../../redact.ts";

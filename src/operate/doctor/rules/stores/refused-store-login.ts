@@ -1,4 +1,4 @@
-import { currentText } from "../../../../compiler/read/value.ts";
+import { currentText } from "../../../../view/value.ts";
 import { milvusOf, quoteName, storeOf } from "../../../cluster/system.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, restart } from "../../remedies.ts";

@@ -1,4 +1,4 @@
-import { startScriptFile } from "../../../../compiler/model/start-script.ts";
+import { startScriptFile } from "../../../../ir/start-script.ts";
 import { milvusOf, quoteName } from "../../../cluster/system.ts";
 import { currentVerdictsOf, explainVerdict } from "../../evidence/data-check.ts";
 import { ago } from "../../evidence/evidence.ts";

@@ -1,6 +1,6 @@
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
-import { spareMembers } from "../../../../compiler/survival/members.ts";
+import { spareMembers } from "../../../../catalog/stores/spare-members.ts";
 import {
   isStore,
   isUnwell,

@@ -3,8 +3,8 @@
  * file, so its old container is no orphan. It has a profile now, so `down` does not remove that container either.
  */
 
-import type { View } from "../../../../compiler/read/view.ts";
 import type { Leftover } from "../../../../review/changes/platform.ts";
+import type { View } from "../../../../view/view.ts";
 import { isDataCheck, removeCommand } from "../docker.ts";
 
 /** Returns those containers, if `before` is a folder that such a release has generated. */

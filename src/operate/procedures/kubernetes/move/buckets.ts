@@ -1,8 +1,8 @@
 /** Replaces an object store: it mirrors all buckets into a MinIO on the spare, and from there into the new store. */
 
-import { objectCopy } from "../../../../compiler/catalog/stores/object-copy.ts";
-import { linesOf } from "../../../../compiler/emit/scripts/library.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { linesOf } from "../../../../../targets/shared/scripts/library.ts";
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
+import { objectCopy } from "../../../../catalog/stores/object-copy.ts";
 import { findTemplate, parsePodSpec } from "../../../apply/kubernetes/checks/pods.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { commandText, Failure } from "../../../cluster/tools.ts";

@@ -1,10 +1,10 @@
 /** Checks that the cluster is the one that the old files describe, or one that this migration has left half done. */
 
 import { listed } from "../../../../base/text/lists.ts";
-import { familyOf } from "../../../../compiler/catalog/products.ts";
-import type { Mount } from "../../../../compiler/read/view.ts";
+import { familyOf } from "../../../../catalog/products.ts";
 import type { Comparison } from "../../../../review/changes/pair.ts";
 import { keptPvcs } from "../../../../review/changes/procedures/pvcs.ts";
+import type { Mount } from "../../../../view/view.ts";
 import { type Disk, listTemplates, readDisk } from "../../../apply/kubernetes/disks/requests.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../../cluster/tools.ts";

@@ -1,7 +1,7 @@
 /** The stages of a migration within one namespace. Each run finds out anew what is left to do. */
 
-import type { View } from "../../../../compiler/read/view.ts";
 import type { Comparison } from "../../../../review/changes/pair.ts";
+import type { View } from "../../../../view/view.ts";
 import { objectsOf } from "../../../apply/kubernetes/applied.ts";
 import { referTo } from "../../../apply/kubernetes/removal.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";

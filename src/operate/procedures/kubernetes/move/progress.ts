@@ -10,7 +10,7 @@
  * folder names the context of an unfinished one.
  */
 
-import { readStamp } from "../../../../compiler/emit/stamp.ts";
+import { readStamp } from "../../../../../targets/shared/stamp.ts";
 import { Failure } from "../../../cluster/tools.ts";
 import { cksum } from "../../cksum.ts";
 import { Unsuited } from "../../runner.ts";

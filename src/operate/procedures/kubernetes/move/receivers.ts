@@ -4,7 +4,7 @@
  * with the ID of the run, so that an earlier run can't write to it.
  */
 
-import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, listOf } from "../../../../base/fields.ts";
 import { findTemplate } from "../../../apply/kubernetes/checks/pods.ts";
 import { instanceLabel } from "../../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../../cluster/kubernetes/objects.ts";

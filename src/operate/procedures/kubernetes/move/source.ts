@@ -1,7 +1,7 @@
 /** The Compose project that a cluster leaves when it moves to Kubernetes. Its volumes are only read. */
 
-import { currentText } from "../../../../compiler/read/value.ts";
 import type { Comparison } from "../../../../review/changes/pair.ts";
+import { currentText } from "../../../../view/value.ts";
 import { refuseMoveBesideCopy } from "../../../apply/procedures/decisions.ts";
 import { readCopies } from "../../../apply/procedures/docker-copies.ts";
 import { chooseEngine } from "../../../cluster/docker/engine.ts";

@@ -1,7 +1,7 @@
 /** What the stages of an upgrade share: the lock, and the progress that it stores. */
 
-import type { View } from "../../../../compiler/read/view.ts";
 import type { UpgradeContext } from "../../../../review/changes/platform.ts";
+import type { View } from "../../../../view/view.ts";
 import { lockRefusal } from "../../../apply/locks.ts";
 import { readOnKubernetes } from "../../../apply/procedures/kubernetes.ts";
 import { procedureInNamespace } from "../../../cluster/procedures.ts";

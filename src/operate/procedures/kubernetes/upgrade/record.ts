@@ -1,6 +1,6 @@
 /** The ConfigMap that lists a rollback copy and has its state, so that any checkout can go on with the upgrade. */
 
-import { compareVersions } from "../../../../compiler/catalog/version.ts";
+import { compareVersions } from "../../../../catalog/version.ts";
 import { findCopies } from "../../../apply/procedures/kubernetes.ts";
 import { Failure } from "../../../cluster/tools.ts";
 import { deleteObject, patchObject, writeRecord } from "../changes.ts";

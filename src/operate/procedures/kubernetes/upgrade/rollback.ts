@@ -1,7 +1,7 @@
 /** The stages that DELETE the current data, and bring back the rollback copy. */
 
 import { listed } from "../../../../base/text/lists.ts";
-import { entriesAt, get } from "../../../../compiler/read/node.ts";
+import { entriesAt, get } from "../../../../view/node.ts";
 import { renderObjects } from "../../../apply/helm/for-owner.ts";
 import { objectsOf } from "../../../apply/kubernetes/applied.ts";
 import { referTo } from "../../../apply/kubernetes/removal.ts";
@@ -137,7 +137,7 @@ async function removeWorkloads(site: Site, task: UpgradeTask): Promise<void> {
   const isOperator = site.own.installer === "operator";
   if (isOperator) {
     // The operator uninstalls these stores with the resource. The object store is only stopped, because the operator
-    // may not be able to install it again: see src/compiler/catalog/charts/silo.ts.
+    // may not be able to install it again: see src/catalog/charts/silo.ts.
     const stores = entriesAt(running.root, "spec", "dependencies")
       .filter(([, node]) => get(node, "inCluster") !== undefined)
       .map(([name]) => name);

@@ -1,7 +1,7 @@
 /** An upgrade that replaces the roles one by one while Milvus runs. It makes a backup instead of a rollback copy. */
 
-import { compareVersions } from "../../../../compiler/catalog/version.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import { fieldsOf, listOf } from "../../../../base/fields.ts";
+import { compareVersions } from "../../../../catalog/version.ts";
 import { isComplete } from "../../../apply/kubernetes/rollout.ts";
 import { readImageVersion } from "../../../apply/procedures/state.ts";
 import { milvusIn } from "../../../cluster/kubernetes/namespace.ts";

@@ -1,6 +1,6 @@
 /** Copies a PVC with a volume snapshot, which is named PVC-suffix. Its annotation has the manifest of the PVC. */
 
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import { fieldsOf } from "../../../../base/fields.ts";
 import { type KubeObject, kubeObject } from "../../../cluster/kubernetes/objects.ts";
 import { Failure, failureOf } from "../../../cluster/tools.ts";
 import { createObject, deleteObject, handBack } from "../changes.ts";

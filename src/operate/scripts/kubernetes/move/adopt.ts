@@ -4,11 +4,11 @@
  */
 
 import { listed } from "../../../../base/text/lists.ts";
-import { isSameResolved } from "../../../../compiler/read/value.ts";
 import type { Comparison } from "../../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../../review/changes/platform.ts";
 import type { Rebuild } from "../../../../review/changes/shell.ts";
 import type { Step } from "../../../../review/changes/step.ts";
+import { isSameResolved } from "../../../../view/value.ts";
 import { scriptCommands } from "./move.ts";
 import { planTransfers } from "./transfers.ts";
 

@@ -1,10 +1,10 @@
 /** Decides what a migration within one namespace copies. The printed plan and the stages both start from this. */
 
-import type { Mount } from "../../../../compiler/read/view.ts";
 import { unusedDisks } from "../../../../review/changes/kinds/data.ts";
 import type { Comparison } from "../../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../../review/changes/platform.ts";
 import { changedPvcs, keptPvcs, type Pvc } from "../../../../review/changes/procedures/pvcs.ts";
+import type { Mount } from "../../../../view/view.ts";
 import { planStoreMove, type StoreMove } from "./stores.ts";
 
 export interface PlannedCopies {

@@ -4,12 +4,12 @@
  */
 
 import { counted } from "../../../../base/text/lists.ts";
-import { isLikeMinio, productOf } from "../../../../compiler/catalog/products.ts";
-import { get, textAt } from "../../../../compiler/read/node.ts";
-import type { Mount, Store, View, Workload } from "../../../../compiler/read/view.ts";
+import { isLikeMinio, productOf } from "../../../../catalog/products.ts";
 import type { Comparison, StoreChange } from "../../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../../review/changes/platform.ts";
 import { describeMissingMigration } from "../../../../review/changes/stores.ts";
+import { get, textAt } from "../../../../view/node.ts";
+import type { Mount, Store, View, Workload } from "../../../../view/view.ts";
 import { contentCopyFor } from "../../contents.ts";
 import { isMilvus } from "../workloads.ts";
 

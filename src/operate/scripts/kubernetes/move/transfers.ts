@@ -1,9 +1,9 @@
 /** Decides which volume of a Compose project goes into which PVC when a cluster moves to Kubernetes manifests. */
 
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import type { Disk } from "../../../../compiler/read/view.ts";
 import type { Comparison, StoreChange } from "../../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../../review/changes/platform.ts";
+import type { Disk } from "../../../../view/view.ts";
 import { type StoreStatefulSet, storeStatefulSetOf } from "./stores.ts";
 
 /** The volumes of a store, and the StatefulSet that gets them. Both mount them at the same path. */

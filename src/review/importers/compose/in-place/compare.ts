@@ -1,11 +1,12 @@
 /** Compares the whole project before and after the edit, in one way to run it. */
 
-import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
-import { withRegistry } from "../../../../compiler/model/registry.ts";
-import { mayStartWithout } from "../../../../compiler/model/service-profiles.ts";
-import { serverCredential } from "../../../../compiler/read/cluster/object-servers.ts";
-import { compareStores, type StoreDifference } from "../../../../compiler/read/compare-stores.ts";
-import { isSameTree } from "../../../../compiler/read/includes.ts";
+import { composeProblems } from "../../../../advice/rules/keys/compose-problems.ts";
+import { normalizeKey } from "../../../../catalog/configuration.ts";
+import { withRegistry } from "../../../../ir/registry.ts";
+import { mayStartWithout } from "../../../../ir/service-profiles.ts";
+import { serverCredential } from "../../../../view/cluster/object-servers.ts";
+import { compareStores, type StoreDifference } from "../../../../view/compare-stores.ts";
+import { isSameTree } from "../../../../view/includes.ts";
 import {
   entriesAt,
   flagAt,
@@ -13,10 +14,9 @@ import {
   mapNode,
   spanOfNode,
   type YamlNode,
-} from "../../../../compiler/read/node.ts";
-import { currentText, resolvedOf, variableNamesOf } from "../../../../compiler/read/value.ts";
-import { settingOf, type View, type Workload } from "../../../../compiler/read/view.ts";
-import { composeProblems } from "../../../../compiler/rules/keys/compose-problems.ts";
+} from "../../../../view/node.ts";
+import { currentText, resolvedOf, variableNamesOf } from "../../../../view/value.ts";
+import { settingOf, type View, type Workload } from "../../../../view/view.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import { commandParts, etcdVariable } from "../../../import/options.ts";
 import { publicLogin } from "../../../import/statements/passwords.ts";

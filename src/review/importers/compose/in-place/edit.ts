@@ -1,12 +1,12 @@
 /** `import --in-place`: turns the owner's Compose file into one that includes the emitted file. */
 
 import { composeCommand } from "../../../../base/text/compose.ts";
+import { withPatterns } from "../../../../base/text/gitignore.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
-import { valueIn } from "../../../../compiler/project/env-files.ts";
-import { withPatterns } from "../../../../compiler/project/gitignore.ts";
-import { redefinitionsOf } from "../../../../compiler/read/includes.ts";
-import { entriesAt, get, type YamlNode } from "../../../../compiler/read/node.ts";
+import { redefinitionsOf } from "../../../../view/includes.ts";
+import { entriesAt, get, type YamlNode } from "../../../../view/node.ts";
+import { valueIn } from "../../../../view/project/env-files.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { Edit, EditedFile, EditRequest, OldFiles } from "../../../import/importer.ts";
 import { obsoleteJobs, replacedWorkloads } from "../../../import/ledger.ts";

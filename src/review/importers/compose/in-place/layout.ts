@@ -1,12 +1,12 @@
 /** Where the emitted files go if the owner's file includes them, and how paths look from there. */
 
-import { readStamp } from "../../../../compiler/emit/stamp.ts";
-import { isWithin } from "../../../../compiler/read/paths.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { Disk, Mount, View } from "../../../../compiler/read/view.ts";
+import { readStamp } from "../../../../../targets/shared/stamp.ts";
+import { isWithin } from "../../../../view/paths.ts";
+import { hostPath } from "../../../../view/readers/compose/mounts.ts";
+import { currentText } from "../../../../view/value.ts";
+import type { Disk, Mount, View } from "../../../../view/view.ts";
 import type { OldFiles } from "../../../import/importer.ts";
 import { variantOf } from "../../../import/plan.ts";
-import { hostPath } from "../../../readers/compose/mounts.ts";
 
 /** Whether a compose.yaml beside the old file would hide other services, or collide with another import. */
 export function needsOwnFolder({ neighbours }: View, { old }: OldFiles): boolean {

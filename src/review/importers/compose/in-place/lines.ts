@@ -1,7 +1,7 @@
 /** Removes and adds whole lines of a YAML file. A printer would change its quotes, comments and line ends. */
 
 import type { Span } from "../../../../base/text/source.ts";
-import { entriesAt, get, type YamlNode } from "../../../../compiler/read/node.ts";
+import { entriesAt, get, type YamlNode } from "../../../../view/node.ts";
 
 const isBlank = (line: string): boolean => line.trim() === "";
 const isComment = (line: string): boolean => line.trimStart().startsWith("#");

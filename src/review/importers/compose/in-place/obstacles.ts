@@ -1,10 +1,10 @@
 /** What keeps Compose from making the switch by itself, after an edit of the owner's file. */
 
+import { readStamp } from "../../../../../targets/shared/stamp.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { pathWord } from "../../../../base/text/shell.ts";
-import { readStamp } from "../../../../compiler/emit/stamp.ts";
-import { get, spanOfNode } from "../../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../../compiler/read/view.ts";
+import { get, spanOfNode } from "../../../../view/node.ts";
+import type { View, Workload } from "../../../../view/view.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { OldFiles } from "../../../import/importer.ts";
 import { replacedWorkloads } from "../../../import/ledger.ts";

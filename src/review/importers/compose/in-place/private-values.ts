@@ -1,17 +1,17 @@
 /** What a colleague's own `.env` and override file may say, which no import can see. */
 
 import { listed } from "../../../../base/text/lists.ts";
-import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
-import { credentialVariables } from "../../../../compiler/catalog/products.ts";
-import { entriesAt, itemsAt, textAt } from "../../../../compiler/read/node.ts";
-import { isWithin } from "../../../../compiler/read/paths.ts";
-import { currentText, variableNamesOf } from "../../../../compiler/read/value.ts";
-import type { Workload } from "../../../../compiler/read/view.ts";
+import { normalizeKey } from "../../../../catalog/configuration.ts";
+import { credentialVariables } from "../../../../catalog/products.ts";
+import { entriesAt, itemsAt, textAt } from "../../../../view/node.ts";
+import { isWithin } from "../../../../view/paths.ts";
+import { bindsFolder } from "../../../../view/readers/compose/mounts.ts";
+import { currentText, variableNamesOf } from "../../../../view/value.ts";
+import type { Workload } from "../../../../view/view.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { EditRequest } from "../../../import/importer.ts";
 import { replacedWorkloads, successorOf } from "../../../import/ledger.ts";
 import { folderVariablesOf } from "../../../import/proven.ts";
-import { bindsFolder } from "../../../readers/compose/mounts.ts";
 import { viaScript } from "./obstacles.ts";
 
 function variablesIn(value: unknown): readonly string[] {

@@ -1,12 +1,12 @@
 /** Reads the edited project back before anything is written, and compares it with the old one in each way to run it. */
 
+import { readStamp } from "../../../../../targets/shared/stamp.ts";
 import { type SourceFile, spanOf } from "../../../../base/text/source.ts";
-import { readStamp } from "../../../../compiler/emit/stamp.ts";
-import { isSetIn, withValue } from "../../../../compiler/project/env-files.ts";
-import { redefinitionsOf } from "../../../../compiler/read/includes.ts";
-import { get, spanOfNode } from "../../../../compiler/read/node.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { View } from "../../../../compiler/read/view.ts";
+import { redefinitionsOf } from "../../../../view/includes.ts";
+import { get, spanOfNode } from "../../../../view/node.ts";
+import { isSetIn, withValue } from "../../../../view/project/env-files.ts";
+import { currentText } from "../../../../view/value.ts";
+import type { View } from "../../../../view/view.ts";
 import type { Assignment, Obstacle } from "../../../import/draft.ts";
 import { commonEntries } from "../../../import/entries.ts";
 import type { EditedFile, EditRequest } from "../../../import/importer.ts";

@@ -2,14 +2,14 @@
 
 import { listed } from "../../../../base/text/lists.ts";
 import type { Span } from "../../../../base/text/source.ts";
-import { get } from "../../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../../compiler/read/value.ts";
-import type { Given, View } from "../../../../compiler/read/view.ts";
+import { get } from "../../../../view/node.ts";
+import { reader, requiredVariables } from "../../../../view/readers/compose/reader.ts";
+import { resolvedOf } from "../../../../view/value.ts";
+import type { Given, View } from "../../../../view/view.ts";
 import type { Obstacle, Sharing } from "../../../import/draft.ts";
 import type { OldFiles } from "../../../import/importer.ts";
 import { withGroupsApart } from "../../../import/statements/groups.ts";
 import { unreadObstacles } from "../../../import/unread.ts";
-import { reader, requiredVariables } from "../../../readers/compose/reader.ts";
 
 /**
  * Returns the view of the files up to the first with Milvus. Later files override the emitted services as they did

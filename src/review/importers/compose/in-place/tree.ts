@@ -2,13 +2,13 @@
 
 import { once } from "../../../../base/text/once.ts";
 import type { Load, SourceFile } from "../../../../base/text/source.ts";
-import { normalPath } from "../../../../compiler/read/paths.ts";
-import type { Given, View } from "../../../../compiler/read/view.ts";
-import { loadYaml } from "../../../../compiler/read/yaml.ts";
+import { normalPath } from "../../../../view/paths.ts";
+import { reader } from "../../../../view/readers/compose/reader.ts";
+import type { Given, View } from "../../../../view/view.ts";
+import { loadYaml } from "../../../../view/yaml.ts";
 import type { EditedFile, OldFiles } from "../../../import/importer.ts";
 import { missing } from "../../../import/plan.ts";
 import { withGroupsApart } from "../../../import/statements/groups.ts";
-import { reader } from "../../../readers/compose/reader.ts";
 
 /** A way to run the project. All paths start at the folder of the imported file. */
 export interface Way {

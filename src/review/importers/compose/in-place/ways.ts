@@ -1,15 +1,15 @@
 /** Lists the ways in which a team may run the project, as far as the importer's checkout shows them. */
 
+import { readStamp } from "../../../../../targets/shared/stamp.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
-import { readStamp } from "../../../../compiler/emit/stamp.ts";
-import { assignment, valueIn } from "../../../../compiler/project/env-files.ts";
-import { mayBeCompose } from "../../../../compiler/read/find/signs.ts";
-import { entriesAt, get, itemsAt, textAt } from "../../../../compiler/read/node.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { Given, View } from "../../../../compiler/read/view.ts";
+import { mayBeCompose } from "../../../../view/find/signs.ts";
+import { entriesAt, get, itemsAt, textAt } from "../../../../view/node.ts";
+import { assignment, valueIn } from "../../../../view/project/env-files.ts";
+import { amends, hasOwnStores, startsAlone } from "../../../../view/readers/compose/variants.ts";
+import { currentText } from "../../../../view/value.ts";
+import type { Given, View } from "../../../../view/view.ts";
 import type { Includer, OldFiles } from "../../../import/importer.ts";
 import { isYamlName } from "../../../import/plan.ts";
-import { amends, hasOwnStores, startsAlone } from "../../../readers/compose/variants.ts";
 import { folderOf, ProjectTree, type Way } from "./tree.ts";
 
 export interface FileSet {

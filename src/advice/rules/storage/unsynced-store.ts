@@ -1,0 +1,158 @@
+import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
+import { using } from "../../../base/diagnostics/define.ts";
+import { type Durability, printFolderSync } from "../../../catalog/stores/durability.ts";
+import {
+  atVariable,
+  edit,
+  fixAt,
+  storeHead,
+  withSettings,
+  write,
+} from "../../../compiler/passes/fixes.ts";
+import {
+  type DeploymentContext,
+  defineRule,
+  message,
+  type RulePlace,
+} from "../../../compiler/passes/rule.ts";
+import { findUnsyncedServer, type UnsyncedServer } from "../../../view/cluster/sync.ts";
+import { get } from "../../../view/node.ts";
+import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut.ts";
+import { withoutObjects } from "../examples.ts";
+import { isUnchosen } from "../survival/missing-store-choice.ts";
+import { serversOf } from "../view-queries.ts";
+
+const messages = {
+  unsynced: message`${"product"} acknowledges writes before they're on disk, so a power cut can lose ${"loss"}`,
+};
+
+type Context = DeploymentContext<typeof messages>;
+
+const minioSettings = 'cpu 1; memory 4Gi; credentials secret "minio"';
+const manual = "See `milvusc explain power-cuts`.";
+
+export const unsyncedStore = defineRule({
+  code: "unsynced-store",
+  severity: { development: "off", test: "off", production: "warning" },
+  // A written `sync on` that cannot work is reported in each environment.
+  hasOwnSeverities: true,
+  summary: "a data store acknowledges writes before they're on disk",
+  why: "Clients won't get an error for the lost rows. Replicas don't help if their hosts lose power at the same time.",
+  ...advising`Set ${toWrite("sync on")} in the data store's block. ${manual}`,
+  source: "measured with power cuts on ext4 and XFS; src/catalog/stores/durability.ts",
+  messages,
+  examples: {
+    wrong: `${withoutObjects}, minio { ${minioSettings}; sync off } >`,
+    right: `${withoutObjects}, minio { ${minioSettings} } >`,
+  },
+  check(context) {
+    const { deployment, targets, written, report } = context;
+    const unsynced = (targets.length > 0 ? targets : ["compose"]).flatMap((target) =>
+      listUnsyncedStores(deployment, target),
+    );
+
+    for (const store of deployment.dependencies) {
+      const finding = unsynced.find((candidate) => candidate.store === store);
+      if (finding?.durability.loss === undefined) continue;
+      if (store.kind === "objects" && isUnchosen("sync", context, targets)) continue;
+
+      const isAskedFor = store.syncs && written(["dependencies", store.kind, "syncs"]);
+      report("unsynced", {
+        ...adviseOnProgram(finding, context),
+        ...(isAskedFor && { severity: "warning" }),
+        component: finding.server.group,
+        harm: "data",
+        params: { product: store.product, loss: finding.durability.loss },
+      });
+    }
+  },
+  yaml: {
+    via: "view",
+    harm: "data",
+    examples: {
+      wrong: { standalone: "MQ_TYPE: woodpecker" },
+      right: { standalone: "MQ_TYPE: woodpecker", minio: 'MINIO_FS_OSYNC: "on"' },
+    },
+    check(context) {
+      const { view, stores, roles, report } = context;
+      const findings = stores.flatMap((store) => {
+        const servers = store.placement === "inside" ? roles : serversOf(context, store);
+        const finding = findUnsyncedServer(store, servers, view);
+        return finding ? [{ ...finding, product: store.product }] : [];
+      });
+
+      for (const finding of findings) {
+        if (finding.durability.loss === undefined) continue;
+
+        // One hook serves all stores in a container, because a service can have its key only once.
+        const folders = findings
+          .filter(({ server }) => server === finding.server)
+          .flatMap((neighbour) => neighbour.folders);
+        report("unsynced", {
+          at: finding.at ?? finding.server.at,
+          component: finding.server.component,
+          params: { product: finding.product, loss: finding.durability.loss },
+          help: `${adviseOnYaml({ ...finding, folders }, view.target)} ${manual}`,
+        });
+      }
+    },
+  },
+});
+
+function adviseOnProgram(
+  finding: UnsyncedStore,
+  { deployment, written, place }: Context,
+): RulePlace {
+  const { store, server, durability, wrongSwitch, obstacle } = finding;
+  const { kind, product } = store;
+  const setting = written(["dependencies", kind, "syncs"]);
+  const at = setting ?? place(["dependencies", kind]);
+
+  if (wrongSwitch?.writtenName !== undefined)
+    return {
+      ...atVariable(server.name, wrongSwitch.writtenName),
+      fixes: [write(`${wrongSwitch.writtenName} "${wrongSwitch.value}"`)],
+      help: `Set the variable to "${wrongSwitch.value}". ${manual}`,
+    };
+
+  if (obstacle !== undefined)
+    return {
+      at,
+      help:
+        `\`sync on\` won't work here, because ${obstacle}. ${adviseMountOption(durability)} Then add ` +
+        `\`allow unsynced-store for ${server.group} "its disk syncs"\`. ${manual}`,
+    };
+
+  const words = written(["dependencies", kind]);
+  const statement = storeHead(deployment, product, words, place([]));
+  const addition = { statement, words, setting: "sync on" };
+  const add = edit(using("sync on"), (cluster) => withSettings(cluster, [addition]));
+  const advice = setting
+    ? "Replace this setting with `sync on`."
+    : `Add \`${statement} { sync on }\`.`;
+  return {
+    at,
+    help: [advice, durability.caveat, manual].filter(Boolean).join(" "),
+    fixes: setting ? [write("sync on")] : fixAt(place([]), add),
+  };
+}
+
+function adviseOnYaml(finding: UnsyncedServer, target: string): string {
+  const { server, durability, remedy, folders } = finding;
+  if (remedy !== undefined) return [remedy, durability.caveat].filter(Boolean).join(" ");
+  if (target !== "compose")
+    return (
+      `${adviseMountOption(durability)} Then suppress this finding ` +
+      "with a `# milvusc: allow` comment."
+    );
+
+  const script = `mkdir -p ${folders.join(" ")}; ${printFolderSync(folders)} || true`;
+  const hook = `{ command: [sh, -c, ${JSON.stringify(script)}] }`;
+  return get(server.node, "post_start")
+    ? `Add \`${hook}\` to the service's \`post_start\` list.`
+    : `With Compose 2.30 or later, add \`post_start: [${hook}]\` to the service.`;
+}
+
+function adviseMountOption({ mountOption }: Durability): string {
+  return `Add \`mountOptions: [${mountOption}]\` to the StorageClass, and to any existing PersistentVolume.`;
+}
