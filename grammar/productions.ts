@@ -20,7 +20,7 @@ import {
 } from "./tokens.ts";
 
 export class MvsParser extends CstParser {
-  /** Skips grammar validation by default to start faster. test/grammar.test.ts runs the validation. */
+  /** Skips grammar validation by default to start faster. test/grammar/grammar.test.ts runs the validation. */
   constructor({ skipValidations } = { skipValidations: true }) {
     super(tokenTypes, { maxLookahead: 2, skipValidations, recoveryEnabled: false });
     this.performSelfAnalysis();

@@ -1,6 +1,6 @@
 /**
  * Writes the files that are derived from the source: `npm run generate [-- NAME…]`. Each generator in generate/ returns
- * texts by path, and test/generated.test.ts checks that the files have them.
+ * texts by path, and test/project/generated.test.ts checks that the files have them.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";

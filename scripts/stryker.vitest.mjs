@@ -5,8 +5,8 @@
 export const config = {
   test: {
     include: [
-      "test/compiler/rules/{alone,suggested,rendered,silent}.test.ts",
-      "test/compiler/rules/conditions/*.test.ts",
+      "test/advice/rules/{alone,suggested,rendered,silent}.test.ts",
+      "test/compiler/passes/conditions/*.test.ts",
     ],
     isolate: false,
     testTimeout: 60_000,

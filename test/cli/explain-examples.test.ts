@@ -108,7 +108,7 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
     expect(about.summary).toMatch(/^[^\n]+[^.\n]$/);
   });
 
-  // test/compiler/rules/yaml.test.ts runs these examples, some of them as production.
+  // test/advice/rules/yaml.test.ts runs these examples, some of them as production.
   if (fileRules.some((rule) => rule.code === code)) return;
 
   test("wrong", async () => {

@@ -249,7 +249,7 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       ...(choice.isUnchecked && head.environment !== "production"
         ? [entry("data-check", "off")]
         : []),
-      // A random cluster meets no goal. test/compiler/survival draws those that do.
+      // A random cluster meets no goal. test/advice/survival draws those that do.
       ...(choice.isUnchecked ? [entry("survive", "off")] : []),
       // `tuning small` gives each platform its own health checks. test/cli/init.test.ts compares them.
       ...(choice.isUnchecked ? [entry("tuning", "off")] : []),

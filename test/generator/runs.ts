@@ -13,7 +13,7 @@ export const isSample = process.env.SAMPLE !== undefined && process.env.RUNS ===
 /**
  * The options for one `fc.assert` or `fc.sample` of `count` runs. A sample gets a tenth of them.
  * `fixed` values come first: a test that must meet some case does not leave that to the seed.
- * `RUNS=20 SEED=7 npx vitest run test/properties` runs twenty times as many, with other programs.
+ * `RUNS=20 SEED=7 npx vitest run test/compiler/properties` runs twenty times as many, with other programs.
  */
 export function runs(count: number, ...fixed: unknown[]) {
   startSample();

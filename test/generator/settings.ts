@@ -147,7 +147,7 @@ export function roleSettings(turn: Turn): Choice<Owner> {
     .map(([draw, drawGpu, drawImage]) => (owner: Owner) => {
       const processors = turn.words.includes("image") ? [] : drawGpu(owner);
       const settings = draw(owner);
-      // test/compiler/order/ draws all other orders. This one starts in each series.
+      // test/compiler/passes/order/ draws all other orders. This one starts in each series.
       const isOrdered =
         owner.component === "proxy" && settings.some(({ name }) => name === "stop-timeout");
       return [

@@ -8,7 +8,7 @@ import type { Checked } from "../../src/compiler/compile.ts";
 import type { Resolved } from "../../src/ir/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { imagesOf } from "../../targets/shared/emitted.ts";
-import { orderedProgram } from "../compiler/order/programs.ts";
+import { orderedProgram } from "../compiler/passes/order/programs.ts";
 import { program } from "../generator/program.ts";
 import { sampleOf } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";

@@ -12,10 +12,10 @@ import {
 } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { compose } from "../compiler/read/support.ts";
 import { isSample } from "../generator/runs.ts";
 import { runAction } from "../support/action.ts";
 import { command, commandOrThrow, lastOf } from "../support/command.ts";
+import { compose } from "../view/support.ts";
 import { type Availability, isThere, lastLines, oracleFolder, run, withOracle } from "./support.ts";
 import { goodEdits, mistakes } from "./team-year.ts";
 

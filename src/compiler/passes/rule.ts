@@ -49,7 +49,7 @@ export interface Description<M extends Messages = Messages> extends Advice {
 interface RuleDefinition<M extends Messages> extends Description<M> {
   /**
    * Shown by `milvusc explain`. An example is a whole program, the body of a standalone cluster, or
-   * `distributed < … >`. More test cases are in test/compiler/rules/cases/.
+   * `distributed < … >`. More test cases are in test/advice/rules/cases/.
    */
   readonly examples: CodeDefinition["examples"];
   /** The rule also runs where it is `off`, because some findings have a severity of their own. */

@@ -45,9 +45,9 @@ const exceptions: Readonly<Record<string, string>> = {
   "unsupported-by-compose noDevice": "the same",
   "unsupported-by-compose takenKey": "the same",
   "unsupported-by-compose dataPath": "the same",
-  "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",
-  "invalid-config former": "asserted in test/compiler/bind/helps.test.ts",
-  "unreachable-milvus loginless": "asserted in test/compiler/rules/applications.test.ts",
+  "blocked-traffic closed": "asserted in test/compiler/passes/networks/messages.test.ts",
+  "invalid-config former": "asserted in test/advice/guesses/helps.test.ts",
+  "unreachable-milvus loginless": "asserted in test/advice/rules/applications.test.ts",
   "unreachable-milvus password": "the same",
   "unreachable-milvus proxied": "the same",
   "unreachable-milvus schemeless": "the same",
@@ -97,7 +97,7 @@ test("every message is in a golden", () => {
   expect(worded.map(([code]) => code).sort()).toEqual(forPrograms.map(({ code }) => code).sort());
   const shown = [
     ...textsBelow("fixtures"),
-    ...textsBelow("test/compiler/rules/rendered"),
+    ...textsBelow("test/advice/rules/rendered"),
     ...textsBelow("test/review/changes/rendered"),
   ].join("\n");
   // For manifests, `withKindsOutsideQuotes` turns a quoted parameter into `StatefulSet "etcd"`.

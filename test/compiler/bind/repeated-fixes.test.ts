@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { rules } from "../../../src/advice/rules/index.ts";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
 import { documentOf } from "../../../src/compiler/syntax/parse.ts";
+import { casesOf } from "../../advice/rules/cases.ts";
 import { compileText } from "../../support/compile.ts";
-import { casesOf } from "../rules/cases.ts";
 
 const program = (body) => `cluster a distributed < milvus 2.6.27; ${body} >`;
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { describeDifferences } from "../../../src/operate/apply/compose/differences.ts";
 import { printField } from "../../../src/operate/apply/fields.ts";
-import { overridden, read } from "../../compiler/read/support.ts";
+import { overridden, read } from "../../view/support.ts";
 
 async function readService(fields, files) {
   const { value } = await read(overridden(`blobs: { ${fields} }`, files));

@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { groupVariable } from "../../../src/ir/groups.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { writeSetting } from "../../../src/operate/doctor/remedies.ts";
-import { read } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
 import { statementsOf } from "../../support/paste.ts";
+import { read } from "../../view/support.ts";
 import { docker, observeWith, savedText } from "./support.ts";
 
 const withStatements = (program, statements) =>

@@ -1,18 +1,18 @@
-/** The property of test/compiler/networks, judged by the rendered chart. With UPDATE=1, it writes the record for that test. */
+/** The property of test/compiler/passes/networks, judged by the rendered chart. With UPDATE=1, it writes the record for that test. */
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { claimsOf } from "../../compiler/networks/claims.ts";
-import { exposureProblems } from "../../compiler/networks/exposure-judge.ts";
+import { claimsOf } from "../../compiler/passes/networks/claims.ts";
+import { exposureProblems } from "../../compiler/passes/networks/exposure-judge.ts";
 import {
   problemsOnKubernetes,
   readRecord,
   recordedSamples,
   recordFile,
-} from "../../compiler/networks/kubernetes.ts";
-import { operatorObjects } from "../../compiler/networks/operator.ts";
-import { exposureSamples, samplesFor } from "../../compiler/networks/programs.ts";
-import { workloadsOf } from "../../compiler/networks/workloads.ts";
+} from "../../compiler/passes/networks/kubernetes.ts";
+import { operatorObjects } from "../../compiler/passes/networks/operator.ts";
+import { exposureSamples, samplesFor } from "../../compiler/passes/networks/programs.ts";
+import { workloadsOf } from "../../compiler/passes/networks/workloads.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, objectsIn, renderDependencies, renderRelease } from "./render.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { fileRules } from "../../../src/advice/rules/file-rules.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
-import { right, wrong } from "../../compiler/rules/yaml-cases.ts";
+import { right, wrong } from "../../advice/rules/yaml-cases.ts";
 import { runs } from "../../generator/runs.ts";
 import { findingsOf, saysRefused } from "./compare.ts";
 import { edits } from "./edits.ts";

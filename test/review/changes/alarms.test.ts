@@ -1,8 +1,8 @@
 /** Changes that look alike, of which only one puts data at risk. */
 import { expect, test } from "vitest";
-import { compose, resource } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { compose, resource } from "../../view/support.ts";
 import { diffOn, distributed, edited, handWritten, standalone } from "./support.ts";
 
 /** Compares two folders. The second has the files of the first, with changes. */

@@ -1,8 +1,8 @@
 /** `diff` of hand-written files that show no format, or that keep a part of the deployment in other files. */
 import { expect, test } from "vitest";
-import { resource } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { resource } from "../../view/support.ts";
 import { linesWith } from "../lines.ts";
 import { diffOn, handWritten, standalone } from "./support.ts";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { createNodeHost } from "../../../src/base/host/node.ts";
-import { compose, manifests, overridden } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { compose, manifests, overridden } from "../../view/support.ts";
 import { linesWith } from "../lines.ts";
 
 const open = compose.replace("127.0.0.1:19530:19530", "9091:9091");

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { topicText } from "../../../src/cli/explain/topic.ts";
 import { check, diff } from "../../../src/index.ts";
-import { compose } from "../../compiler/read/support.ts";
+import { compose } from "../../view/support.ts";
 import { linesWith } from "../lines.ts";
 
 test("explain knows every code in the source", () => {

@@ -6,8 +6,8 @@ import { textOfSpan } from "../../../src/base/text/source.ts";
 import { build, check } from "../../../src/index.ts";
 import { fileCodes } from "../../../src/review/lint/diagnostics.ts";
 import { readCodes } from "../../../src/view/diagnostics.ts";
-import { compose, manifests, overridden, resource } from "../../compiler/read/support.ts";
 import { runs } from "../../generator/runs.ts";
+import { compose, manifests, overridden, resource } from "../../view/support.ts";
 
 function checked(input, options) {
   const files = typeof input === "string" ? { "a.yaml": input } : input;

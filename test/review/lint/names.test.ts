@@ -4,7 +4,7 @@ import { fileRules } from "../../../src/advice/rules/file-rules.ts";
 import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
 import { check, importDeployment } from "../../../src/index.ts";
-import { wrong } from "../../compiler/rules/yaml-cases.ts";
+import { wrong } from "../../advice/rules/yaml-cases.ts";
 
 const renamed = (example) => ({
   name: "compose.yaml",

@@ -100,7 +100,7 @@ test("one mistake is one finding, which says what to write", async () => {
     }
   const [text, golden] = [
     parts.join("\n"),
-    join(import.meta.dirname, "../../compiler/rules/rendered/refused.txt"),
+    join(import.meta.dirname, "../../advice/rules/rendered/refused.txt"),
   ];
   if (process.env.UPDATE === "1") writeFileSync(golden, text);
   expect(text).toBe(readFileSync(golden, "utf8"));

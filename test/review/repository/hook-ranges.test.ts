@@ -3,9 +3,9 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { compose } from "../../compiler/read/support.ts";
 import { runAction } from "../../support/action.ts";
 import { createRepository } from "../../support/repository.ts";
+import { compose } from "../../view/support.ts";
 
 const hooks = parse(readFileSync(".pre-commit-hooks.yaml", "utf8"));
 const program = `cluster prod distributed <

@@ -3,8 +3,8 @@ import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { compose } from "../../compiler/read/support.ts";
 import { createRepository } from "../../support/repository.ts";
+import { compose } from "../../view/support.ts";
 import { lastLineOf } from "../lines.ts";
 import { application, release, resource } from "./support.ts";
 

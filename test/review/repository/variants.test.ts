@@ -1,7 +1,7 @@
 /** A Compose file that amends the cluster of another one is a deployment of its own, for `check`, `diff` and `import`. */
 import { describe, expect, test } from "vitest";
-import { compose as faultless } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { compose as faultless } from "../../view/support.ts";
 import { linesWith, warningsIn } from "../lines.ts";
 import { compose, diffOf, expectCases } from "./support.ts";
 
