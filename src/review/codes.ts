@@ -1,9 +1,9 @@
 /** All diagnostic codes with their descriptions, for `explain`, `allow`, SARIF and completion. */
 
 import { programOf } from "../advice/rules/examples.ts";
-import { fileRules } from "../advice/rules/file-rules.ts";
 import { type ListedRule, rules } from "../advice/rules/index.ts";
 import { yamlOf } from "../advice/rules/yaml-examples.ts";
+import { fileRules } from "../advice/yaml-rules/file-rules.ts";
 import { withDataWarning } from "../base/diagnostics/data-warnings.ts";
 import type { Severity } from "../base/diagnostics/diagnostic.ts";
 import type { Description, Environment, FileRule } from "../compiler/passes/rule.ts";

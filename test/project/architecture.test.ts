@@ -215,8 +215,8 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/importers": {
     modules: [
       ...finding,
-      "src/advice/rules/view-queries.ts",
-      "src/advice/rules/keys/compose-problems.ts",
+      "src/advice/yaml-rules/view-queries.ts",
+      "src/advice/yaml-rules/keys/compose-problems.ts",
       "src/catalog/charts",
       "targets/shared",
       "src/review/changes",

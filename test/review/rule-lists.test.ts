@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { fileRules } from "../../src/advice/rules/file-rules.ts";
 import { rules } from "../../src/advice/rules/index.ts";
+import { fileRules } from "../../src/advice/yaml-rules/file-rules.ts";
 import { systemRules } from "../../src/operate/doctor/rules/index.ts";
 import { changeKinds } from "../../src/review/changes/compare.ts";
 import { deletedDeployment } from "../../src/review/changes/kinds/deletions.ts";

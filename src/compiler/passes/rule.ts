@@ -1,6 +1,6 @@
 /** Types and helpers for defining rules. A rule bundles a check of the IR with its messages, docs and examples. */
 
-import type { OnYaml, SpanReport, ViaView } from "../../advice/rules/yaml.ts";
+import type { OnYaml, SpanReport, ViaView } from "../../advice/yaml-rules/rule.ts";
 import type { Advice } from "../../base/diagnostics/advice.ts";
 import {
   type CodeDefinition,

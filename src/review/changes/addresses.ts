@@ -3,9 +3,9 @@
  * leads somewhere else, such as a host port that is given to the metrics port.
  */
 
-import { milvusPorts, servesClients, targetOf } from "../../advice/rules/listening.ts";
-import { objectsOf, servicesOf } from "../../advice/rules/pods.ts";
-import { routesOf } from "../../advice/rules/routes.ts";
+import { milvusPorts, servesClients, targetOf } from "../../advice/yaml-rules/listening.ts";
+import { objectsOf, servicesOf } from "../../advice/yaml-rules/pods.ts";
+import { routesOf } from "../../advice/yaml-rules/routes.ts";
 import { fieldsOf } from "../../base/fields.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { listBackends, routeKinds } from "../../view/kubernetes/backends.ts";

@@ -3,7 +3,7 @@
  * One key there can reach many pods, and a value that equals the default is no part of a pod's definition.
  */
 
-import { isEmitted } from "../../advice/rules/view-queries.ts";
+import { isEmitted } from "../../advice/yaml-rules/view-queries.ts";
 import { compareValues, type ValueChange } from "../../base/fields.ts";
 import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";

@@ -5,10 +5,10 @@ import {
   faultsOf,
   reportFault,
   unreachableMilvus,
-} from "../../advice/rules/addresses/unreachable-milvus.ts";
-import type { Fault } from "../../advice/rules/applications/faults.ts";
-import type { Client } from "../../advice/rules/applications/from-files.ts";
-import type { LintContext } from "../../advice/rules/yaml.ts";
+} from "../../advice/yaml-rules/addresses/unreachable-milvus.ts";
+import type { Fault } from "../../advice/yaml-rules/applications/faults.ts";
+import type { Client } from "../../advice/yaml-rules/applications/from-files.ts";
+import type { LintContext } from "../../advice/yaml-rules/rule.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";

@@ -1,6 +1,6 @@
 /** What the fixer of a rule gets and returns, and the steps that several fixers share. */
 
-import type { LintContext } from "../../advice/rules/yaml.ts";
+import type { LintContext } from "../../advice/yaml-rules/rule.ts";
 import type { Diagnostic, Edit } from "../../base/diagnostics/diagnostic.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
 import { get, leavesOf, type YamlNode } from "../../view/node.ts";

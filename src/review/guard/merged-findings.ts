@@ -1,7 +1,7 @@
 /** Words the findings about a merged Compose project for its owner, who cannot edit the emitted file. */
 
-import { storeDialsOf } from "../../advice/rules/addresses/clients.ts";
-import { areConnected, isEmitted } from "../../advice/rules/view-queries.ts";
+import { storeDialsOf } from "../../advice/yaml-rules/addresses/clients.ts";
+import { areConnected, isEmitted } from "../../advice/yaml-rules/view-queries.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
 import { entriesAt, spanOfNode } from "../../view/node.ts";

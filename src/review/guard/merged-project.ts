@@ -3,9 +3,9 @@
  * with the application that includes it. Of the other rules, only those count that find why it would not start.
  */
 
-import { fileRules } from "../../advice/rules/file-rules.ts";
 import { rules } from "../../advice/rules/index.ts";
-import { isEmitted } from "../../advice/rules/view-queries.ts";
+import { fileRules } from "../../advice/yaml-rules/file-rules.ts";
+import { isEmitted } from "../../advice/yaml-rules/view-queries.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";

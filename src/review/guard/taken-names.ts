@@ -1,6 +1,6 @@
 /** Warns if a program gives a service, on a network that it shares, the name of another project's service. */
 
-import { ambiguousHost, describeClash } from "../../advice/rules/addresses/ambiguous-host.ts";
+import { ambiguousHost, describeClash } from "../../advice/yaml-rules/addresses/ambiguous-host.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { joinsOf } from "../../compiler/passes/networks/joins.ts";
 import { createSpanReport } from "../../compiler/passes/rule.ts";

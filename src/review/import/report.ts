@@ -1,6 +1,6 @@
 /** The report of an import. It names lines instead of quoting them, because they may hold passwords. */
 
-import { membersOf } from "../../advice/rules/view-queries.ts";
+import { membersOf } from "../../advice/yaml-rules/view-queries.ts";
 import { positionAt } from "../../base/text/lines.ts";
 import { listed } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";

@@ -1,6 +1,6 @@
 /** Checks the application in a folder's main Compose file against a Milvus in a file beside it. */
 
-import { dialsOf } from "../../advice/rules/addresses/clients.ts";
+import { dialsOf } from "../../advice/yaml-rules/addresses/clients.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import { fileBeside } from "../../view/find/charts.ts";

@@ -1,6 +1,6 @@
 /** Manifests beside Helm values or the operator's resource that act on its Milvus: Services, routes and the like. */
 
-import { routeKinds } from "../../advice/rules/routes.ts";
+import { routeKinds } from "../../advice/yaml-rules/routes.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { FoundDeployment } from "../../view/find/found.ts";

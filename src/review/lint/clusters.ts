@@ -1,9 +1,9 @@
 /** Checks one deployment: view → findings of the file rules and of the rules for programs. */
 
-import { withoutDeadOpenings } from "../../advice/rules/addresses/wrong-port.ts";
-import { fileRules } from "../../advice/rules/file-rules.ts";
 import { rules } from "../../advice/rules/index.ts";
-import { invalidField, unknownField } from "../../advice/rules/keys/index.ts";
+import { withoutDeadOpenings } from "../../advice/yaml-rules/addresses/wrong-port.ts";
+import { fileRules } from "../../advice/yaml-rules/file-rules.ts";
+import { invalidField, unknownField } from "../../advice/yaml-rules/keys/index.ts";
 import { createCollector, type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";

@@ -1,7 +1,7 @@
 /** What the checks of one deployment share: its view, and how much of it could be read. */
 
-import { isWhole } from "../../advice/rules/pods.ts";
-import type { LintContext } from "../../advice/rules/yaml.ts";
+import { isWhole } from "../../advice/yaml-rules/pods.ts";
+import type { LintContext } from "../../advice/yaml-rules/rule.ts";
 import { originOf } from "../../catalog/image-traits.ts";
 import { lineName, lineNamed } from "../../catalog/version.ts";
 import type { Environment } from "../../compiler/passes/rule.ts";

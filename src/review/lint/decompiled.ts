@@ -1,6 +1,6 @@
 /** Where a decompiled program is not what the files say: it has one kind of each component, and our defaults. */
 
-import { chartVariables } from "../../advice/rules/view-queries.ts";
+import { chartVariables } from "../../advice/yaml-rules/view-queries.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { productOf } from "../../catalog/products.ts";
 import type { Resolved } from "../../ir/origins.ts";

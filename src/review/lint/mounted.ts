@@ -1,6 +1,6 @@
 /** Reads a YAML file that is mounted into a container. */
 
-import { objectsOf } from "../../advice/rules/pods.ts";
+import { objectsOf } from "../../advice/yaml-rules/pods.ts";
 import type { Layer } from "../../view/cluster/settings.ts";
 import { layerOfFile } from "../../view/cluster/settings-files.ts";
 import { readMounted } from "../../view/kubernetes/mounts.ts";

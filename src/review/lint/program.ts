@@ -1,9 +1,9 @@
 /** Runs the rules for programs on a view: decompiles it, checks the program, and moves the findings to the YAML. */
 
-import { fileRules } from "../../advice/rules/file-rules.ts";
 import { rules } from "../../advice/rules/index.ts";
-import { isCopiedKey, likelyVersion } from "../../advice/rules/view-queries.ts";
-import type { LintContext, ViaProgram, Wording } from "../../advice/rules/yaml.ts";
+import { fileRules } from "../../advice/yaml-rules/file-rules.ts";
+import type { LintContext, ViaProgram, Wording } from "../../advice/yaml-rules/rule.ts";
+import { isCopiedKey, likelyVersion } from "../../advice/yaml-rules/view-queries.ts";
 import { withDataWarning } from "../../base/diagnostics/data-warnings.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";

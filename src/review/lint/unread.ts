@@ -1,8 +1,8 @@
 /** The note `partly-checked`: what the files do not show, so that no rule could look at it. */
 
-import { dialledHosts } from "../../advice/rules/dialled.ts";
-import { isWhole, objectNamed } from "../../advice/rules/pods.ts";
-import type { LintContext } from "../../advice/rules/yaml.ts";
+import { dialledHosts } from "../../advice/yaml-rules/dialled.ts";
+import { isWhole, objectNamed } from "../../advice/yaml-rules/pods.ts";
+import type { LintContext } from "../../advice/yaml-rules/rule.ts";
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";

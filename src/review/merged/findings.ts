@@ -1,6 +1,6 @@
 /** Runs the rules for YAML files on the merged output of a program, and sets them against the rules for programs. */
 
-import { quoteHelp } from "../../advice/rules/view-queries.ts";
+import { quoteHelp } from "../../advice/yaml-rules/view-queries.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import type { Environment } from "../../compiler/passes/rule.ts";
 import type { MergedFindings } from "../../compiler/passes/run.ts";

@@ -3,9 +3,9 @@
  * as the first, and if `diff` ranks it as data at risk, the help says so.
  */
 import { describe, expect, test } from "vitest";
-import { fileRules } from "../../../src/advice/rules/file-rules.ts";
 import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
 import { hasRelease } from "../../../src/catalog/stores/store-releases.ts";
 import { check, diff } from "../../../src/index.ts";
 import { applyFix } from "../../support/fixes.ts";

@@ -1,8 +1,8 @@
 /** The rule for applications that `check` and the doctor share. The clients' behaviour is that of the real libraries. */
 import { describe, expect, test } from "vitest";
-import { adviseAddress } from "../../../src/advice/rules/applications/address.ts";
-import { applicationFaults } from "../../../src/advice/rules/applications/faults.ts";
-import type { Application, Milvus } from "../../../src/advice/rules/applications/settings.ts";
+import { adviseAddress } from "../../../src/advice/yaml-rules/applications/address.ts";
+import { applicationFaults } from "../../../src/advice/yaml-rules/applications/faults.ts";
+import type { Application, Milvus } from "../../../src/advice/yaml-rules/applications/settings.ts";
 
 const entrance = {
   server: "milvus",

@@ -5,9 +5,9 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { fileRules } from "../../../src/advice/rules/file-rules.ts";
 import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
 import { renderDiagnostic } from "../../../src/base/diagnostics/render/pretty.ts";
 import { check } from "../../../src/index.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
-import { fileRules } from "../../../src/advice/rules/file-rules.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
 import { right, wrong } from "../../advice/rules/yaml-cases.ts";
 import { runs } from "../../generator/runs.ts";
 import { findingsOf, saysRefused } from "./compare.ts";

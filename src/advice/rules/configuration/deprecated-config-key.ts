@@ -4,7 +4,7 @@ import { hidesOldName, newNameOf, yieldsToOldName } from "../../../catalog/keys/
 import { hasFeature, lineOf } from "../../../catalog/version.ts";
 import { remove, rename, safeIfPinned } from "../../../compiler/passes/fixes.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { isCopiedKey } from "../view-queries.ts";
+import { isCopiedKey } from "../../yaml-rules/view-queries.ts";
 import { userYaml, values } from "../yaml-examples.ts";
 
 export const deprecatedConfigKey = defineRule({

@@ -4,7 +4,7 @@ import { findKey, isReadBy } from "../../../catalog/configuration.ts";
 import { edit, prefixed, write } from "../../../compiler/passes/fixes.ts";
 import { readSettings, valueOfKey } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { isCopiedKey } from "../view-queries.ts";
+import { isCopiedKey } from "../../yaml-rules/view-queries.ts";
 import { userYaml, values } from "../yaml-examples.ts";
 
 interface Switch {

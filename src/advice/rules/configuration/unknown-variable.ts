@@ -18,8 +18,8 @@ import type { Deployment, Template } from "../../../ir/schema.ts";
 import { get } from "../../../view/node.ts";
 import { currentText, type Value } from "../../../view/value.ts";
 import { settingOf, storeOf, type View } from "../../../view/view.ts";
-import { likelyVersion } from "../view-queries.ts";
-import type { LintContext } from "../yaml.ts";
+import type { LintContext } from "../../yaml-rules/rule.ts";
+import { likelyVersion } from "../../yaml-rules/view-queries.ts";
 import {
   type IgnoredVariable,
   renaming,

@@ -6,7 +6,7 @@ import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { mountOf } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { settingOf, storeOf, type Workload } from "../../../view/view.ts";
-import { podOf } from "../pods.ts";
+import { podOf } from "../../yaml-rules/pods.ts";
 
 const store = 'external s3 "s3.example.com:443" { bucket vectors';
 const authorities = ["minio.ssl.tlsCACert", "kafka.ssl.tlsCaCert"];

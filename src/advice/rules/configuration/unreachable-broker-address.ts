@@ -5,7 +5,7 @@ import { variableOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import { currentText } from "../../../view/value.ts";
-import { sharesLoopback } from "../view-queries.ts";
+import { sharesLoopback } from "../../yaml-rules/view-queries.ts";
 import { kafkaWithDisk } from "../yaml-examples.ts";
 
 /** The host of a listener such as `PLAINTEXT://localhost:9092`, if it is the broker's own. */

@@ -4,7 +4,7 @@ import { valueOfKey } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { settingOf, type Workload } from "../../../view/view.ts";
-import { isSettled, serversOf } from "../view-queries.ts";
+import { isSettled, serversOf } from "../../yaml-rules/view-queries.ts";
 import { keyValuesOf } from "./conflicting-config-keys.ts";
 
 const authorityKeys: Readonly<Record<string, string>> = {

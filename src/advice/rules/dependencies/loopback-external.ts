@@ -10,9 +10,9 @@ import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { flagAt, get, type YamlNode } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Store, View, Workload } from "../../../view/view.ts";
-import { type Dialled, dialledHosts, usualPorts } from "../dialled.ts";
-import { namesOf, sharesLoopback } from "../view-queries.ts";
-import type { LintContext, SpanReport } from "../yaml.ts";
+import { type Dialled, dialledHosts, usualPorts } from "../../yaml-rules/dialled.ts";
+import type { LintContext, SpanReport } from "../../yaml-rules/rule.ts";
+import { namesOf, sharesLoopback } from "../../yaml-rules/view-queries.ts";
 
 const messages = {
   own: message`the address "${"address"}" points to Milvus's own container, not to the external service`,

@@ -16,9 +16,9 @@ import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { Component, Deployment } from "../../../ir/schema.ts";
 import { keyText, valueEntries } from "../../../ir/value-keys.ts";
 import type { Section } from "../../../view/kubernetes/section.ts";
+import { lackOf } from "../../yaml-rules/view-queries.ts";
 import { standalone } from "../examples.ts";
 import { editCluster } from "../survival/role-patch.ts";
-import { lackOf } from "../view-queries.ts";
 
 export const missingMemoryLimit = defineRule({
   code: "missing-memory-limit",

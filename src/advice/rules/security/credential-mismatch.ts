@@ -12,8 +12,8 @@ import { hostOf } from "../../../view/cluster/stores.ts";
 import type { Value } from "../../../view/value.ts";
 import { currentText, known, resolvedOf } from "../../../view/value.ts";
 import { settingOf, storeOf, type Workload } from "../../../view/view.ts";
-import { serversOf } from "../view-queries.ts";
-import type { LintContext } from "../yaml.ts";
+import type { LintContext } from "../../yaml-rules/rule.ts";
+import { serversOf } from "../../yaml-rules/view-queries.ts";
 
 export const credentialMismatch = defineRule({
   code: "credential-mismatch",

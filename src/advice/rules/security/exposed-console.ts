@@ -16,7 +16,7 @@ import {
 import { publicationPath } from "../../../ir/origins.ts";
 import { noticeOf } from "../../../ir/queries.ts";
 import type { Workload } from "../../../view/view.ts";
-import { openingsOf, randomPortsOf } from "../view-queries.ts";
+import { openingsOf, randomPortsOf } from "../../yaml-rules/view-queries.ts";
 import { attuOpeningsBeside, clientPortLabels } from "./open-client-port.ts";
 
 export const exposedConsole = defineRule({

@@ -13,8 +13,8 @@ import { isKubernetes } from "../../../ir/queries.ts";
 import { waysInOf } from "../../../ir/target-settings.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import { settingOf, type Workload } from "../../../view/view.ts";
+import { isSettled } from "../../yaml-rules/view-queries.ts";
 import { standalone, withoutLogin } from "../examples.ts";
-import { isSettled } from "../view-queries.ts";
 import {
   doorsIn,
   findOpenClientPort,

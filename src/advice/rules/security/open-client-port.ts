@@ -14,10 +14,10 @@ import { exposed, knownAt, ofKind } from "../../../view/kubernetes/objects.ts";
 import { get, itemsAt, textAt } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Port, Workload } from "../../../view/view.ts";
-import { hasLabels, nameOf, objectsAround, otherNamespace } from "../pods.ts";
-import { routesOf } from "../routes.ts";
-import { isEmitted, type Opening, openingsOf } from "../view-queries.ts";
-import type { LintContext } from "../yaml.ts";
+import { hasLabels, nameOf, objectsAround, otherNamespace } from "../../yaml-rules/pods.ts";
+import { routesOf } from "../../yaml-rules/routes.ts";
+import type { LintContext } from "../../yaml-rules/rule.ts";
+import { isEmitted, type Opening, openingsOf } from "../../yaml-rules/view-queries.ts";
 
 /**
  * Whoever closes a side port should not think that the cluster is closed. Only one finding gets this label: that of

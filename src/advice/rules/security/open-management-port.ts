@@ -13,10 +13,10 @@ import type { Deployment } from "../../../ir/schema.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import { settingOf } from "../../../view/view.ts";
+import { objectsAround } from "../../yaml-rules/pods.ts";
+import type { LintContext } from "../../yaml-rules/rule.ts";
+import { isSettled } from "../../yaml-rules/view-queries.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
-import { objectsAround } from "../pods.ts";
-import { isSettled } from "../view-queries.ts";
-import type { LintContext } from "../yaml.ts";
 
 const authorization = 'authorization on { root secret "root"; management open }';
 const exposed = "expose standalone.metrics 127.0.0.1:9091";

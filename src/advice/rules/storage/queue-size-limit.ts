@@ -7,7 +7,7 @@ import {
 import { write } from "../../../compiler/passes/fixes.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { settingsOfServer } from "../../../view/cluster/retention.ts";
-import { serversOf } from "../view-queries.ts";
+import { serversOf } from "../../yaml-rules/view-queries.ts";
 import { kafkaWithDisk } from "../yaml-examples.ts";
 
 const program = (bytes: string): string =>

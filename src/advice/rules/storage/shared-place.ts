@@ -5,8 +5,8 @@ import { isOwnHost } from "../../../ir/hosts.ts";
 import { hostOf } from "../../../view/cluster/stores.ts";
 import { currentText } from "../../../view/value.ts";
 import { type Store, storeOf, type View } from "../../../view/view.ts";
-import { sharesLoopback } from "../view-queries.ts";
-import type { LintContext } from "../yaml.ts";
+import type { LintContext } from "../../yaml-rules/rule.ts";
+import { sharesLoopback } from "../../yaml-rules/view-queries.ts";
 import type { YamlExample } from "../yaml-examples.ts";
 
 export interface Shared {

@@ -4,7 +4,7 @@ import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { etcdOption } from "../../../view/cluster/commands.ts";
 import { currentText } from "../../../view/value.ts";
 import { settingOf, storeOf } from "../../../view/view.ts";
-import { serversOf } from "../view-queries.ts";
+import { serversOf } from "../../yaml-rules/view-queries.ts";
 
 /** The largest quota that etcd recommends (etcd-io/website dev-guide/limit). */
 const most = 8 * 2 ** 30;

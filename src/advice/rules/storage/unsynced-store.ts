@@ -18,9 +18,9 @@ import {
 import { findUnsyncedServer, type UnsyncedServer } from "../../../view/cluster/sync.ts";
 import { get } from "../../../view/node.ts";
 import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut.ts";
+import { serversOf } from "../../yaml-rules/view-queries.ts";
 import { withoutObjects } from "../examples.ts";
 import { isUnchosen } from "../survival/missing-store-choice.ts";
-import { serversOf } from "../view-queries.ts";
 
 const messages = {
   unsynced: message`${"product"} acknowledges writes before they're on disk, so a power cut can lose ${"loss"}`,

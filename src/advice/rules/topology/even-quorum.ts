@@ -7,7 +7,7 @@ import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { variable } from "../../../view/cluster/disks.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import { storeOf, type Workload } from "../../../view/view.ts";
-import { serversOf } from "../view-queries.ts";
+import { serversOf } from "../../yaml-rules/view-queries.ts";
 import { values } from "../yaml-examples.ts";
 
 export const evenQuorum = defineRule({

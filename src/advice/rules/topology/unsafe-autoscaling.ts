@@ -4,7 +4,7 @@ import { milvusComponents } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import { get, textAt } from "../../../view/node.ts";
-import { nameOf, objectsAround } from "../pods.ts";
+import { nameOf, objectsAround } from "../../yaml-rules/pods.ts";
 import { manifests } from "../yaml-examples.ts";
 
 export const unsafeAutoscaling = defineRule({

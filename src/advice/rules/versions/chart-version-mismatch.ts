@@ -6,7 +6,7 @@ import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { writtenChartOf } from "../../../ir/target-settings.ts";
 import { flagAt } from "../../../view/node.ts";
 import type { View } from "../../../view/view.ts";
-import { likelyVersion } from "../view-queries.ts";
+import { likelyVersion } from "../../yaml-rules/view-queries.ts";
 import { values } from "../yaml-examples.ts";
 
 /** Older charts cannot start streaming nodes and mixcoord. */

@@ -5,7 +5,7 @@ import { imageName } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { currentText } from "../../../view/value.ts";
 import { settingOf, storeOf, type Workload } from "../../../view/view.ts";
-import type { ViewContext } from "../yaml.ts";
+import type { ViewContext } from "../../yaml-rules/rule.ts";
 import { values } from "../yaml-examples.ts";
 
 const messages = {

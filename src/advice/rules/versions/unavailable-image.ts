@@ -24,8 +24,8 @@ import {
   type WithdrawnImage,
 } from "../../../view/images.ts";
 import type { View } from "../../../view/view.ts";
-import { membersOf } from "../view-queries.ts";
-import type { LintContext } from "../yaml.ts";
+import type { LintContext } from "../../yaml-rules/rule.ts";
+import { membersOf } from "../../yaml-rules/view-queries.ts";
 
 /** Names that people guess: the mistake, what replaces it, and why. */
 const misspelled: readonly (readonly [RegExp, string, string])[] = [

@@ -9,7 +9,7 @@ import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import { settingOf, storeOf } from "../../../view/view.ts";
-import type { ViewContext } from "../yaml.ts";
+import type { ViewContext } from "../../yaml-rules/rule.ts";
 
 const messages = {
   unsupported: message`Milvus ${"line"} in ${"mode"} mode doesn't support ${"queue"} as its message queue, only

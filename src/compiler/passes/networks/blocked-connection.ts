@@ -1,7 +1,11 @@
-import { writtenAddress } from "../../../advice/rules/dialled.ts";
-import { podOf } from "../../../advice/rules/pods.ts";
-import { areConnected, serversOf, sharesLoopback } from "../../../advice/rules/view-queries.ts";
-import type { LintContext } from "../../../advice/rules/yaml.ts";
+import { writtenAddress } from "../../../advice/yaml-rules/dialled.ts";
+import { podOf } from "../../../advice/yaml-rules/pods.ts";
+import type { LintContext } from "../../../advice/yaml-rules/rule.ts";
+import {
+  areConnected,
+  serversOf,
+  sharesLoopback,
+} from "../../../advice/yaml-rules/view-queries.ts";
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";

@@ -1,5 +1,5 @@
-import { namesPeers } from "../../../advice/rules/containers/unjoined-replicas.ts";
-import { areConnected, isEmitted } from "../../../advice/rules/view-queries.ts";
+import { namesPeers } from "../../../advice/yaml-rules/containers/unjoined-replicas.ts";
+import { areConnected, isEmitted } from "../../../advice/yaml-rules/view-queries.ts";
 import { isLikeMinio } from "../../../catalog/products.ts";
 import type { IrPath, Resolved } from "../../../ir/origins.ts";
 import {

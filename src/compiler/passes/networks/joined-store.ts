@@ -1,5 +1,5 @@
-import { isEmitted, namesOf } from "../../../advice/rules/view-queries.ts";
 import { yamlOf } from "../../../advice/rules/yaml-examples.ts";
+import { isEmitted, namesOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { isMilvus, storeComponents } from "../../../ir/queries.ts";

@@ -1,5 +1,5 @@
-import { judgedServices } from "../../../advice/rules/view-queries.ts";
 import { yamlOf } from "../../../advice/rules/yaml-examples.ts";
+import { judgedServices } from "../../../advice/yaml-rules/view-queries.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import { fixAt, writeWithin } from "../fixes.ts";
 import { laterFirst, listed, networksOf } from "../queries.ts";

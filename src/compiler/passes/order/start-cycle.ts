@@ -1,4 +1,4 @@
-import type { LintContext } from "../../../advice/rules/yaml.ts";
+import type { LintContext } from "../../../advice/yaml-rules/rule.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { findAwaitedProcesses } from "../../../catalog/milvus/waits.ts";
 import { lineOf, lines } from "../../../catalog/version.ts";

@@ -1,4 +1,4 @@
-import { hostPorts } from "../../../advice/rules/view-queries.ts";
+import { hostPorts } from "../../../advice/yaml-rules/view-queries.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { publicationPath, type Resolved } from "../../../ir/origins.ts";
 import {

@@ -1,6 +1,6 @@
-import { routesOf } from "../../../advice/rules/routes.ts";
 import { clientPortLabels } from "../../../advice/rules/security/open-client-port.ts";
-import { openingsOf, randomPortsOf } from "../../../advice/rules/view-queries.ts";
+import { routesOf } from "../../../advice/yaml-rules/routes.ts";
+import { openingsOf, randomPortsOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { clientPort, metricsPort } from "../../../catalog/milvus/roles.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import type { Protection } from "../../../ir/reach.ts";

@@ -1,6 +1,6 @@
 import { clientPortLabels } from "../../../advice/rules/security/open-client-port.ts";
-import { idleStores, openingsOf, randomPortsOf } from "../../../advice/rules/view-queries.ts";
-import type { LintContext } from "../../../advice/rules/yaml.ts";
+import type { LintContext } from "../../../advice/yaml-rules/rule.ts";
+import { idleStores, openingsOf, randomPortsOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import { isLoopback } from "../../../ir/queries.ts";

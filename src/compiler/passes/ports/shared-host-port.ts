@@ -1,4 +1,4 @@
-import { hostPorts } from "../../../advice/rules/view-queries.ts";
+import { hostPorts } from "../../../advice/yaml-rules/view-queries.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import type { Component, Deployment, Publication } from "../../../ir/schema.ts";

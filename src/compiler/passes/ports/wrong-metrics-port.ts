@@ -1,4 +1,4 @@
-import { probesOf } from "../../../advice/rules/containers/probes.ts";
+import { probesOf } from "../../../advice/yaml-rules/containers/probes.ts";
 import { metricsPort } from "../../../catalog/milvus/roles.ts";
 import { variable } from "../../../view/cluster/disks.ts";
 import { resolvedOf } from "../../../view/value.ts";

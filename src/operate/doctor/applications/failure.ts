@@ -1,6 +1,6 @@
 /** Finds an application's latest error about Milvus, and what it says about the present. */
 
-import type { Dial } from "../../../advice/rules/applications/dials.ts";
+import type { Dial } from "../../../advice/yaml-rules/applications/dials.ts";
 import type { ClientErrorKind } from "../../../catalog/clients/errors.ts";
 import { findClientError, rankOf } from "../../../catalog/clients/match.ts";
 import type { Workload } from "../../../view/view.ts";

@@ -1,17 +1,17 @@
 /** Decides for each application whether it can use Milvus, by its variables, its networks and its log. */
 
-import { entranceAt } from "../../../advice/rules/applications/address.ts";
-import { type Dial, dialsIn } from "../../../advice/rules/applications/dials.ts";
+import { entranceAt } from "../../../advice/yaml-rules/applications/address.ts";
+import { type Dial, dialsIn } from "../../../advice/yaml-rules/applications/dials.ts";
 import {
   applicationFaults,
   type Fault,
   faultMessages,
-} from "../../../advice/rules/applications/faults.ts";
+} from "../../../advice/yaml-rules/applications/faults.ts";
 import {
   type Application,
   hostMachine,
   type Milvus,
-} from "../../../advice/rules/applications/settings.ts";
+} from "../../../advice/yaml-rules/applications/settings.ts";
 import { fillMessage } from "../../../base/diagnostics/define.ts";
 import { once } from "../../../base/text/once.ts";
 import { type ClientErrorKind, clientErrors } from "../../../catalog/clients/errors.ts";

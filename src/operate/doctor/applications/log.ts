@@ -3,7 +3,7 @@
  * kept as the phrase from our own table, with Milvus' address if the line names it.
  */
 
-import type { Dial } from "../../../advice/rules/applications/dials.ts";
+import type { Dial } from "../../../advice/yaml-rules/applications/dials.ts";
 import { type ClientMatch, findClientError } from "../../../catalog/clients/match.ts";
 import { clientPort } from "../../../catalog/milvus/roles.ts";
 import type { ApplicationFacts } from "../../cluster/observations/applications.ts";

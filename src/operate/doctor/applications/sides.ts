@@ -1,12 +1,12 @@
 /** Describes the running Milvus and an application for the rule that the doctor shares with `check`. */
 
-import { loginIn } from "../../../advice/rules/applications/login.ts";
+import { loginIn } from "../../../advice/yaml-rules/applications/login.ts";
 import type {
   Application,
   DockerNetwork,
   Entrance,
   Milvus,
-} from "../../../advice/rules/applications/settings.ts";
+} from "../../../advice/yaml-rules/applications/settings.ts";
 import { once } from "../../../base/text/once.ts";
 import { clientPort, metricsPort, restPort } from "../../../catalog/milvus/roles.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";

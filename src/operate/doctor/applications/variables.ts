@@ -1,13 +1,13 @@
 /** Chooses what the observations keep of an application: only what tells how it reaches Milvus, and no password. */
 
-import { type Dial, dialsIn, tlsSwitchIn } from "../../../advice/rules/applications/dials.ts";
+import { type Dial, dialsIn, tlsSwitchIn } from "../../../advice/yaml-rules/applications/dials.ts";
 import {
   isLoginVariable,
   loginIn,
   mayHaveOtherLogin,
-} from "../../../advice/rules/applications/login.ts";
-import { proxyVariable } from "../../../advice/rules/applications/proxy.ts";
-import { hostMachine, type Variables } from "../../../advice/rules/applications/settings.ts";
+} from "../../../advice/yaml-rules/applications/login.ts";
+import { proxyVariable } from "../../../advice/yaml-rules/applications/proxy.ts";
+import { hostMachine, type Variables } from "../../../advice/yaml-rules/applications/settings.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import type { ApplicationFacts } from "../../cluster/observations/applications.ts";
 import type { Container } from "../../cluster/observations/observations.ts";

@@ -1,5 +1,5 @@
 /** Finds the variables that have an address of Milvus, and who answers to a name on a Docker network. */
-import { type Dial, dialsIn } from "../../../advice/rules/applications/dials.ts";
+import { type Dial, dialsIn } from "../../../advice/yaml-rules/applications/dials.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 
 /** Knows `MILVUS_URI=http://milvus:19530`, `MILVUS_HOST=milvus`, and any address with the port 19530. */

@@ -1,7 +1,7 @@
 /** Reads the ways into a cluster that the table of grants leaves out: routes, and the ports of a new web UI. */
 
-import { servesClients } from "../../../advice/rules/listening.ts";
-import { objectsOf } from "../../../advice/rules/pods.ts";
+import { servesClients } from "../../../advice/yaml-rules/listening.ts";
+import { objectsOf } from "../../../advice/yaml-rules/pods.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { listBackends, routeKinds } from "../../../view/kubernetes/backends.ts";

@@ -1,7 +1,7 @@
 /** Reads from NetworkPolicies who may connect to a workload, and where it may connect to. Only TCP counts. */
 
 import { partName } from "../../../../targets/shared/charts/slots.ts";
-import { containerOf, objectsOf, portNumber, templateOf } from "../../../advice/rules/pods.ts";
+import { containerOf, objectsOf, portNumber, templateOf } from "../../../advice/yaml-rules/pods.ts";
 import { listAdmissions } from "../../../catalog/charts/store-policies.ts";
 import type { End } from "../../../ir/reach.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";

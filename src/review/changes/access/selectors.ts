@@ -1,6 +1,6 @@
 /** Reads the label selectors of Kubernetes: which pods of the cluster they select, and whom else. */
 
-import { templateOf } from "../../../advice/rules/pods.ts";
+import { templateOf } from "../../../advice/yaml-rules/pods.ts";
 import { entriesAt, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import type { View, Workload } from "../../../view/view.ts";

@@ -3,10 +3,10 @@
  * files and an installed cluster have no program.
  */
 
-import { dialsOf } from "../../../advice/rules/addresses/clients.ts";
-import { servesClients } from "../../../advice/rules/listening.ts";
-import { objectsOf } from "../../../advice/rules/pods.ts";
-import { areConnected } from "../../../advice/rules/view-queries.ts";
+import { dialsOf } from "../../../advice/yaml-rules/addresses/clients.ts";
+import { servesClients } from "../../../advice/yaml-rules/listening.ts";
+import { objectsOf } from "../../../advice/yaml-rules/pods.ts";
+import { areConnected } from "../../../advice/yaml-rules/view-queries.ts";
 import { clientPort } from "../../../catalog/milvus/roles.ts";
 import { isLoopback } from "../../../ir/queries.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";

@@ -3,7 +3,7 @@
  * state after a plain `import`, and the program may have been edited since.
  */
 
-import { isEmitted } from "../../../advice/rules/view-queries.ts";
+import { isEmitted } from "../../../advice/yaml-rules/view-queries.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Load } from "../../../base/text/source.ts";

@@ -1,6 +1,6 @@
 /** Gives a container of a manifest another image. */
 
-import { overlapsInUpdate } from "../../../advice/rules/containers/overlapping-update.ts";
+import { overlapsInUpdate } from "../../../advice/yaml-rules/containers/overlapping-update.ts";
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { siloImage } from "../../../catalog/stores/withdrawn-images.ts";

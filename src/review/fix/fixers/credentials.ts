@@ -1,6 +1,6 @@
 /** Gives Milvus the login of the MinIO beside it. MinIO stays as it is, because other clients may use its login. */
 
-import { namesOf } from "../../../advice/rules/view-queries.ts";
+import { namesOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { serverCredential } from "../../../view/cluster/object-servers.ts";
 import { get, textAt } from "../../../view/node.ts";

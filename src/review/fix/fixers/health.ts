@@ -1,7 +1,7 @@
-import { probesOf } from "../../../advice/rules/containers/probes.ts";
-import { listeningOf } from "../../../advice/rules/listening.ts";
-import { namesOf, serversOf } from "../../../advice/rules/view-queries.ts";
-import type { LintContext } from "../../../advice/rules/yaml.ts";
+import { probesOf } from "../../../advice/yaml-rules/containers/probes.ts";
+import { listeningOf } from "../../../advice/yaml-rules/listening.ts";
+import type { LintContext } from "../../../advice/yaml-rules/rule.ts";
+import { namesOf, serversOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
 import { etcdHealth } from "../../../catalog/components/etcd.ts";
 import {

@@ -1,8 +1,8 @@
 /** Finds containers that may connect through a host port. They cannot reach the host's loopback address. */
 
-import { databaseImage } from "../../../advice/rules/addresses/clients.ts";
-import { listeningOf } from "../../../advice/rules/listening.ts";
-import type { LintContext } from "../../../advice/rules/yaml.ts";
+import { databaseImage } from "../../../advice/yaml-rules/addresses/clients.ts";
+import { listeningOf } from "../../../advice/yaml-rules/listening.ts";
+import type { LintContext } from "../../../advice/yaml-rules/rule.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import { get } from "../../../view/node.ts";

@@ -1,6 +1,6 @@
 /** Closes the ports of stores, consoles and metrics to other hosts. */
 
-import { namesOf } from "../../../advice/rules/view-queries.ts";
+import { namesOf } from "../../../advice/yaml-rules/view-queries.ts";
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { isSame } from "../../../base/fields.ts";
 import { listed } from "../../../base/text/lists.ts";

@@ -1,7 +1,7 @@
 /** Restart policies, and the settings of etcd. */
 
-import { listeningOf } from "../../../advice/rules/listening.ts";
-import { namesOf } from "../../../advice/rules/view-queries.ts";
+import { listeningOf } from "../../../advice/yaml-rules/listening.ts";
+import { namesOf } from "../../../advice/yaml-rules/view-queries.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { etcdCompaction } from "../../../catalog/components/etcd.ts";
 import { defaultRestart } from "../../../catalog/processes.ts";

@@ -1,6 +1,6 @@
 /** Chooses the image that takes the place of a withdrawn one, and says what the change risks. */
 
-import { membersOf } from "../../../advice/rules/view-queries.ts";
+import { membersOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { firstSiloOperator } from "../../../catalog/charts/silo.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { releaseOf } from "../../../catalog/images.ts";

@@ -1,7 +1,7 @@
 /** Replaces a withdrawn image, of the cluster or of another service in its project. */
 
-import { overlapsInUpdate } from "../../../advice/rules/containers/overlapping-update.ts";
-import { namesOf } from "../../../advice/rules/view-queries.ts";
+import { overlapsInUpdate } from "../../../advice/yaml-rules/containers/overlapping-update.ts";
+import { namesOf } from "../../../advice/yaml-rules/view-queries.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { releaseOf } from "../../../catalog/images.ts";
 import { hasRelease } from "../../../catalog/stores/store-releases.ts";

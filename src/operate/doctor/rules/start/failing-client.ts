@@ -1,5 +1,5 @@
-import { adviseAddress } from "../../../../advice/rules/applications/address.ts";
-import { loginIn } from "../../../../advice/rules/applications/login.ts";
+import { adviseAddress } from "../../../../advice/yaml-rules/applications/address.ts";
+import { loginIn } from "../../../../advice/yaml-rules/applications/login.ts";
 import { type ClientErrorKind, clientErrors } from "../../../../catalog/clients/errors.ts";
 import type { System } from "../../../cluster/system.ts";
 import type { Failure } from "../../applications/failure.ts";

@@ -1,10 +1,10 @@
-import { adviseAddress } from "../../../../advice/rules/applications/address.ts";
-import { dialsIn } from "../../../../advice/rules/applications/dials.ts";
+import { adviseAddress } from "../../../../advice/yaml-rules/applications/address.ts";
+import { dialsIn } from "../../../../advice/yaml-rules/applications/dials.ts";
 import {
   applicationFaults,
   type Fault,
   faultMessages,
-} from "../../../../advice/rules/applications/faults.ts";
+} from "../../../../advice/yaml-rules/applications/faults.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import type { System } from "../../../cluster/system.ts";

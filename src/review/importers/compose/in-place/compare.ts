@@ -1,6 +1,6 @@
 /** Compares the whole project before and after the edit, in one way to run it. */
 
-import { composeProblems } from "../../../../advice/rules/keys/compose-problems.ts";
+import { composeProblems } from "../../../../advice/yaml-rules/keys/compose-problems.ts";
 import { normalizeKey } from "../../../../catalog/configuration.ts";
 import { withRegistry } from "../../../../ir/registry.ts";
 import { mayStartWithout } from "../../../../ir/service-profiles.ts";
