@@ -35,10 +35,7 @@ const lateModules = {
       "reportSection",
     );
     defer(/\/bind\/reports\.ts$/, "reportWrongValue", "reportUpperCase", "reportWrongArguments");
-    defer(/\/guesses\/guess\.ts$/, "readGuess", "withClosers", "withoutFutileFixes");
-    defer(/\/guesses\/exact-fix\.ts$/, "withExactFix");
-    defer(/\/guesses\/last-help\.ts$/, "withLastHelp");
-    defer(/\/guesses\/whole-help\.ts$/, "withBlockKept", "withWholeHelp");
+    defer(/\/advice\/adviser\.ts$/, "translate", "nearestWord", "adviseOnArguments", "review");
   },
 };
 

@@ -1,6 +1,7 @@
 /** The page of the manual that lists the main words of the dictionary. */
 import { terms } from "../../src/advice/dictionary/index.ts";
-import { generalStatement, nested, type Term } from "../../src/advice/dictionary/term.ts";
+import { generalStatement, type Term } from "../../src/advice/dictionary/term.ts";
+import { nested } from "../../src/compiler/syntax/edit.ts";
 
 function mainWords({ words }: Term): readonly string[] {
   return words.replace(/\|.*/, "").split(" ").filter(Boolean);

@@ -1,6 +1,6 @@
 /** The site's page for each code of `check`, kind of change and refusal, made from the rule itself. */
 import { environments } from "../../grammar/vocabulary.ts";
-import { fileRules } from "../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules } from "../../src/advice/yaml-rules/index.ts";
 import { renderPretty } from "../../src/base/diagnostics/render/pretty.ts";
 import { check } from "../../src/index.ts";
 import { type RefusalKind, refusalKinds } from "../../src/operate/apply/codes/index.ts";

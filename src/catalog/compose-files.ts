@@ -23,3 +23,8 @@ export function fileOptions(path: string | undefined): readonly string[] {
 /** Belongs to each advice to add `name:`. */
 export const nameCaveat =
   "`name:` applies to every checkout, so one that ran under a different name will start with empty volumes.";
+
+/** Returns the path of the `.env` that gets new values. `main` is the emitted file, and `includer` includes it. */
+export function envFileOf(main: string, includer?: string): string {
+  return (includer ?? main).replace(/[^\\/]*$/, ".env");
+}

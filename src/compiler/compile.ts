@@ -3,16 +3,16 @@
  *
  *   bind        files → clusters      parse, give each word its meaning, merge imports and parents
  *   deployAll   clusters → the IR     add defaults, sizes and connections
- *   check       the IR → diagnostics  run the four passes, the other rules, and the limits of each target
+ *   check       the IR → diagnostics  run the passes, and ask each target what it can't express
  *
- * A pass is a folder of rules that answers one question about the whole cluster. rules/index.ts lists them.
+ * A pass is a folder of rules that answers one question about the whole cluster.
  *
- *   1. ports              rules/ports/     Does each port have one owner, and is none open by mistake?
- *   2. dependency order   rules/order/     Can each component start after those that it needs?
- *   3. network isolation  rules/networks/  Does each component reach what it needs, and are the stores closed?
- *   4. survival           rules/survival/  Do writes and searches go on if a process, a host or a zone is lost?
+ *   1. passes/ports/     Does each port have one owner, and is none open by mistake?
+ *   2. passes/order/     Can each component start after those that it needs?
+ *   3. passes/networks/  Does each component reach what it needs, and are the stores closed?
  *
- * emit/produce.ts turns the IR into files, so that checking does not load the code that prints them.
+ * The caller passes in the targets, and any further rules and advice. targets/shared/produce.ts then turns the IR into
+ * files.
  */
 
 import {
@@ -40,10 +40,12 @@ import { type FileCache, type LoadedFile, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { withRepeatsFixed } from "./bind/repeated-fixes.ts";
 import { withReplacements } from "./bind/replacements.ts";
+import type { Adviser } from "./bind/scope.ts";
 import { asAssumedLimit, limitsOf, reachOn } from "./limits.ts";
 import { runRulesFor } from "./passes/chosen.ts";
+import { passRules } from "./passes/index.ts";
 import type { Finding, Rule } from "./passes/rule.ts";
-import type { MergedFindings } from "./passes/run.ts";
+import type { MergedFindings, ReviseFixes } from "./passes/run.ts";
 import { deployOnce } from "./resolve/cached.ts";
 import { readConfigFiles } from "./resolve/config/config-files.ts";
 import { passwordFileCodes } from "./resolve/own-value-codes.ts";
@@ -58,6 +60,8 @@ export interface ResolvePlan {
   readonly load: Load;
   /** All diagnostic codes, for validating `allow CODE` statements. */
   readonly knownCodes: readonly string[];
+  /** Explains invalid statements. Only needed for programs with errors. */
+  readonly adviser?: Adviser | undefined;
   /** Reads the keys of a Milvus configuration file. Only needed for programs with `config file`. */
   readonly readKeys?: FileKeysReader | undefined;
   /** Only needed for programs with `values` or `set`. */
@@ -91,7 +95,7 @@ export function resolve(sources: readonly SourceFile[], plan: ResolvePlan): Reso
 /** Parses the files, and gives each word its meaning. Shared imports are parsed only once. */
 export function bind(
   sources: readonly SourceFile[],
-  plan: Pick<ResolvePlan, "load" | "onProgress">,
+  plan: Pick<ResolvePlan, "load" | "adviser" | "onProgress">,
 ): readonly BoundProgram[] {
   const files: FileCache = new Map();
   const bodies: BodyCache = new Map();
@@ -101,7 +105,7 @@ export function bind(
     plan.onProgress?.(index);
     const log = createCollector();
     const file = log.take(load(parts, plan.load, files));
-    const clusters = log.take(bindProgram(file, bodies));
+    const clusters = log.take(bindProgram(file, bodies, plan.adviser));
     return { file, value: clusters, diagnostics: withoutCovered(log.diagnostics) };
   });
 }
@@ -162,7 +166,11 @@ function deployOne(
 export type CheckMerged = (resolved: Resolved, targets: readonly Target[]) => MergedFindings;
 
 export interface CheckPlan {
-  readonly rules: readonly Rule[];
+  /** By default, the rules of the three passes. */
+  readonly rules?: readonly Rule[];
+  readonly reviseFixes?: ReviseFixes | undefined;
+  /** The one that the clusters were bound with. */
+  readonly adviser?: Adviser | undefined;
   /** The targets that are loaded. */
   readonly targets: readonly Target[];
   /** Chooses among them for each cluster. By default, all are named. */
@@ -217,6 +225,7 @@ export function check(resolution: Resolution, plan: CheckPlan): Checked {
     diagnostics,
     {
       ...plan,
+      rules: plan.rules ?? passRules,
       targetsOf: (deployment) => choiceOf(deployment).forRules,
       tableOf: (cluster, name) => {
         const target = plan.targets.find((loaded) => loaded.name === name);
@@ -228,7 +237,9 @@ export function check(resolution: Resolution, plan: CheckPlan): Checked {
     },
   );
 
-  const repaired = withReplacements(withoutFollowers(checked, diagnostics)).map(withRepeatsFixed);
+  const repaired = withReplacements(withoutFollowers(checked, diagnostics), plan.adviser).map(
+    withRepeatsFixed,
+  );
   const advised = withOwnFixes(repaired, bound, faulty.length > 0);
   const sorted = withoutRepeats(sortDiagnostics(inFiles(advised).flatMap(adaptedToIr)));
   return {

@@ -51,8 +51,8 @@ export interface Written {
   readonly project?: MergedProject | undefined;
   /** Takes a path from that folder. */
   exists(path: string): boolean;
-  /** On Compose, the text of each `.env` that gives the file its variables. */
-  readonly variables?: string | undefined;
+  /** On Compose, whether a `.env` gives the variable a value. */
+  isSet(variable: string): boolean;
   /** Whether Git tracks the file at this path from the current folder. */
   isTracked(path: string): boolean;
 }

@@ -10,7 +10,7 @@ import type { RoleName } from "../catalog/lines.ts";
 import { roleNamed } from "../catalog/milvus/roles.ts";
 import { roleNames } from "../catalog/products.ts";
 import { lineOf, stableVersion } from "../catalog/version.ts";
-import { plainWord, surroundingsIn } from "../compiler/bind/question.ts";
+import { plainWord, surroundingsIn } from "../compiler/bind/surroundings.ts";
 import type * as ast from "../compiler/syntax/ast.ts";
 import { lex } from "../compiler/syntax/lex.ts";
 import type { Deployment } from "../ir/schema.ts";

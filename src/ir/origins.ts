@@ -1,4 +1,5 @@
 /** Where the values of the IR come from. Kept outside the IR, which contains only plain data. */
+
 import { InvariantError } from "../base/diagnostics/diagnostic.ts";
 import type { Span } from "../base/text/source.ts";
 import type { OwnPlaces } from "./own-values.ts";
@@ -150,3 +151,15 @@ export interface Resolved {
   /** If the program was decompiled from YAML: what those files call each component. */
   readonly names?: ReadonlyMap<string, string>;
 }
+
+export type Spelled =
+  | "memory"
+  | "cpu"
+  | "gpu"
+  | "disk"
+  | "count"
+  | "image"
+  | "variables"
+  | "config"
+  | "ports"
+  | "health";

@@ -1,12 +1,12 @@
 /** All diagnostic codes with their descriptions, for `explain`, `allow`, SARIF and completion. */
 
 import { programOf } from "../advice/rules/examples.ts";
-import { type ListedRule, rules } from "../advice/rules/index.ts";
 import { yamlOf } from "../advice/rules/yaml-examples.ts";
-import { fileRules } from "../advice/yaml-rules/file-rules.ts";
+import { fileRules, type RuleWithYaml, rulesWithYaml } from "../advice/yaml-rules/index.ts";
+import type { FileRule } from "../advice/yaml-rules/rule.ts";
 import { withDataWarning } from "../base/diagnostics/data-warnings.ts";
 import type { Severity } from "../base/diagnostics/diagnostic.ts";
-import type { Description, Environment, FileRule } from "../compiler/passes/rule.ts";
+import type { Description, Environment } from "../compiler/passes/rule.ts";
 import { afterRules, beforeRules, type Group, programCodes } from "./program-codes.ts";
 
 export interface Code {
@@ -35,7 +35,7 @@ let all: readonly Code[] | undefined;
 export function allCodes(): readonly Code[] {
   all ??= [
     ...beforeRules.flatMap(fromGroup),
-    ...rules.map(fromRule),
+    ...rulesWithYaml.map(fromRule),
     ...afterRules.flatMap(fromGroup),
     ...fileRules.map(fromFileRule),
   ];
@@ -76,7 +76,7 @@ function fromGroup([group, table]: Group): Code[] {
   });
 }
 
-function fromRule({ category, examples, yaml, ...rule }: ListedRule): Code {
+function fromRule({ category, examples, yaml, ...rule }: RuleWithYaml): Code {
   return {
     ...described(rule, category, programOf(examples.wrong), programOf(examples.right)),
     yaml:

@@ -1,6 +1,7 @@
 /** The parts of the compiler that only some programs need. They are loaded late, so that the others start fast. */
 
 import { argumentOf, type Body, entriesOf, textArgument } from "../compiler/bind/bound.ts";
+import type { Adviser } from "../compiler/bind/scope.ts";
 import type { BoundProgram, CheckMerged, ResolvePlan } from "../compiler/compile.ts";
 import { hasOwnParts } from "../compiler/resolve/own-values.ts";
 import type { Resolved } from "../ir/origins.ts";
@@ -9,7 +10,7 @@ import type { OwnLintPlan } from "./merged/findings.ts";
 import { programCodes } from "./program-codes.ts";
 import { targetEntries } from "./targets.ts";
 
-export type Parts = Pick<ResolvePlan, "readKeys" | "readValues" | "knownCodes">;
+export type Parts = Pick<ResolvePlan, "adviser" | "readKeys" | "readValues" | "knownCodes">;
 
 /** Loads the YAML readers only if a cluster names a file or a value, and all codes only if an `allow` needs them. */
 export async function partsFor(programs: readonly BoundProgram[]): Promise<Parts> {
@@ -24,7 +25,11 @@ export async function partsFor(programs: readonly BoundProgram[]): Promise<Parts
 }
 
 export async function allParts(): Promise<Parts> {
-  return { ...(await loadReaders()), knownCodes: await loadCodes() };
+  return { ...(await loadReaders()), adviser: await loadAdviser(), knownCodes: await loadCodes() };
+}
+
+export function loadAdviser(): Promise<Adviser> {
+  return import("../advice/adviser.ts");
 }
 
 function namesConfigFile(body: Body): boolean {

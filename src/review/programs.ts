@@ -5,9 +5,11 @@
 
 import { loadComposeLimits } from "../../targets/index.ts";
 import { rules } from "../advice/rules/index.ts";
+import { reviseFixes } from "../advice/rules/production-patch.ts";
 import type { Load, SourceFile } from "../base/text/source.ts";
 import type { ReadText } from "../compiler/bind/loader.ts";
 import { loaderOf } from "../compiler/bind/loader.ts";
+import type { Adviser } from "../compiler/bind/scope.ts";
 import {
   bind,
   type Checked,
@@ -22,7 +24,7 @@ import type { Deployment } from "../ir/schema.ts";
 import { chooseTargets, type TargetChoice, type TargetRequest } from "../ir/target-choice.ts";
 import { comparisonCodes } from "./changes/diagnostics.ts";
 import type { TargetEntry } from "./changes/platform.ts";
-import { allParts, loadMergedCheck, partsFor } from "./on-demand.ts";
+import { allParts, loadAdviser, loadMergedCheck, partsFor } from "./on-demand.ts";
 import { targetEntries } from "./targets.ts";
 
 /** `CheckOptions` in src/index.ts describes the fields that the public API has. */
@@ -40,13 +42,17 @@ interface Plan extends TargetRequest {
 export async function compile(sources: readonly SourceFile[], plan: Plan): Promise<Checked> {
   requireTargets(plan.targets ?? []);
   const load = loaderOf(sources, plan.files);
-  const programs = bind(sources, { ...plan, load });
+  const plainly = bind(sources, { ...plan, load });
+  const hasMistakes = plainly.some(({ diagnostics }) => diagnostics.length > 0);
+  const adviser = hasMistakes ? await loadAdviser() : undefined;
+  const programs = adviser ? bind(sources, { load, adviser }) : plainly;
+
   const parts = await partsFor(programs);
   const resolution = withIrs(deployAll(programs, { ...plan, ...parts, load }), plan);
 
   const { resolved } = resolution;
   plan.onResolved?.(resolved);
-  const checkFor = await loadCheck(plan, resolved);
+  const checkFor = await loadCheck(plan, adviser, resolved);
   return checkFor(resolution);
 }
 
@@ -55,7 +61,7 @@ export async function createCompiler(options: Plan) {
   requireTargets(options.targets ?? []);
   const parts = await allParts();
   const plan = { ...options, withBlocks: true };
-  const checkFor = await loadCheck(plan);
+  const checkFor = await loadCheck(plan, parts.adviser);
 
   // `sources` and `imports` take precedence over `files`, because a fix may have changed them.
   return (sources: readonly SourceFile[], imports: readonly SourceFile[] = []): Checked => {
@@ -65,7 +71,7 @@ export async function createCompiler(options: Plan) {
 }
 
 /** Loads what the check of these clusters needs. Without them, it serves any. */
-async function loadCheck(plan: Plan, clusters?: readonly Resolved[]) {
+async function loadCheck(plan: Plan, adviser: Adviser | undefined, clusters?: readonly Resolved[]) {
   const choices = clusters?.map(({ deployment }) => chooseTargets(deployment, plan));
   const isNeeded = (test: (choice: TargetChoice) => boolean): boolean =>
     choices?.some(test) ?? true;
@@ -89,6 +95,8 @@ async function loadCheck(plan: Plan, clusters?: readonly Resolved[]) {
   return (resolution: Resolution): Checked =>
     checkAll(resolution, {
       rules,
+      reviseFixes,
+      adviser,
       targets,
       request: plan,
       composeLimits,

@@ -1,7 +1,7 @@
 /** Finds the Compose projects near a cluster, whose services may share a network with it. */
 import { uniqueBy } from "../base/text/lists.ts";
+import { normalPath } from "../base/text/posix-paths.ts";
 import type { Load } from "../base/text/source.ts";
-import { normalPath } from "./paths.ts";
 import { currentText } from "./value.ts";
 import type { Reader, View } from "./view.ts";
 import { loadYaml } from "./yaml.ts";

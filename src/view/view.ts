@@ -4,6 +4,7 @@ import type { Result } from "../base/diagnostics/diagnostic.ts";
 import type { Load, SourceFile, Span } from "../base/text/source.ts";
 import type { ChartLimit } from "../catalog/charts/assumed.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
+import type { Spelled } from "../ir/origins.ts";
 import type { Section } from "./kubernetes/section.ts";
 import type { YamlFile, YamlNode } from "./node.ts";
 import type { Cause, Value } from "./value.ts";
@@ -35,18 +36,6 @@ export interface Reader {
   /** Where the format has a setting of a component: `deploy.resources.limits.memory` for `memory`. */
   spell(setting: Spelled, workload?: Workload): string | undefined;
 }
-
-export type Spelled =
-  | "memory"
-  | "cpu"
-  | "gpu"
-  | "disk"
-  | "count"
-  | "image"
-  | "variables"
-  | "config"
-  | "ports"
-  | "health";
 
 /** What the files do not say themselves. */
 export interface Given {

@@ -2,7 +2,7 @@
 
 import { printIgnoring, untrackingCaveat } from "../../src/base/text/gitignore.ts";
 import { pathWord, toolText } from "../../src/base/text/shell.ts";
-import { fileOptions, mainNames } from "../../src/catalog/compose-files.ts";
+import { envFileOf, fileOptions, mainNames } from "../../src/catalog/compose-files.ts";
 import type { Written } from "../../src/compiler/target.ts";
 import type { Resolved } from "../../src/ir/origins.ts";
 import { accessRole, isBalanced, isMilvus, publishedEndpoint } from "../../src/ir/queries.ts";
@@ -12,7 +12,6 @@ import type { Component, Deployment, Publication } from "../../src/ir/schema.ts"
 import { serviceOf } from "../../src/ir/service-names.ts";
 import { profilesOf } from "../../src/ir/service-profiles.ts";
 import { contextOf } from "../../src/ir/target-settings.ts";
-import { envFileOf, isSetIn } from "../../src/view/project/env-files.ts";
 import { printRandomValues } from "../shared/random-values.ts";
 import { admissionAdvice, clientsText, loginText, outboundText } from "../shared/reach/lines.ts";
 import { composeUp, printAction, stepsPath } from "../shared/steps.ts";
@@ -103,7 +102,7 @@ export function printUp(deployment: Deployment, includer?: string): string {
 export function prerequisites({ deployment }: Resolved): readonly string[] {
   const layout = layOut(deployment);
   const names = [...requiredVariables(layout), ...generatedVariables(layout)];
-  const empty: Folder = { folder: ".", exists: () => false };
+  const empty: Folder = { folder: ".", isSet: () => false, exists: () => false };
   const needs = [
     ...(names.length === 0 ? [] : [`Set ${names.join(", ")} in .env`]),
     ...fileSteps(deployment, empty),
@@ -111,7 +110,7 @@ export function prerequisites({ deployment }: Resolved): readonly string[] {
   return needs.map((need) => `Before: ${need}`);
 }
 
-type Folder = Pick<Written, "folder" | "includedBy" | "variables" | "exists">;
+type Folder = Pick<Written, "folder" | "includedBy" | "isSet" | "exists">;
 
 /** Returns a sentence for the variables, and one for the files, that the user has yet to provide. */
 export function listMissingInputs(layout: Layout, folder: Folder): readonly string[] {
@@ -155,8 +154,8 @@ function untrackingSteps(generated: readonly string[], written: Written): readon
   ];
 }
 
-function selectUnset(names: readonly string[], { variables }: Folder): readonly string[] {
-  return names.filter((name) => !isSetIn(variables, name));
+function selectUnset(names: readonly string[], { isSet }: Folder): readonly string[] {
+  return names.filter((name) => !isSet(name));
 }
 
 function variableSteps(layout: Layout, written: Folder): readonly string[] {

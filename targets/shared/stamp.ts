@@ -1,7 +1,6 @@
 /** The first lines of an emitted file: what it was written for, and a hash that shows edits. */
 import { hasConflict, sideOfConflict } from "../../src/base/text/conflicts.ts";
 import { contentHash } from "../../src/base/text/hash.ts";
-import type { OutputFile } from "../../src/compiler/artifact.ts";
 
 export interface Stamp {
   /** The release of milvusc. */
@@ -93,7 +92,7 @@ function canonical(value: unknown): string {
   return `${text}}`;
 }
 
-function hashedText(text: string): string {
+export function hashedText(text: string): string {
   return withPlainLines(text).replace(/^\S+ milvusc:hash .*\n/m, "");
 }
 
@@ -109,15 +108,3 @@ export function hasOtherContent(
 
 /** Why `build` refuses an edited file. Migration scripts that users have saved search its output for these words. */
 export const editedReason = "it was edited after milvusc wrote it";
-
-/** Whether a value or a comment has changed since milvusc wrote the file. */
-export async function isEdited({ path, text }: OutputFile, { hash }: Stamp): Promise<boolean> {
-  const content = hashedText(text);
-  // Files that are not YAML have a hash of their text, and so have all files of the first two releases.
-  if (contentHash(content) === hash) return false;
-  const { loadYaml } = await import("../../src/view/yaml.ts");
-  const file = loadYaml({ name: path, text: content }).value;
-  if (file === undefined || file.repeatedKeys.length > 0) return true;
-  const documents = file.documents.map(({ value }) => value);
-  return yamlHash(content, documents) !== hash;
-}

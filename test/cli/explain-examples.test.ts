@@ -1,7 +1,7 @@
 /** The examples in `explain`: the wrong one causes its code and no other, the right one has no diagnostics. */
 import { rmSync } from "node:fs";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { fileRules } from "../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules } from "../../src/advice/yaml-rules/index.ts";
 import { allCodes } from "../../src/review/codes.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";

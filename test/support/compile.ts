@@ -1,6 +1,8 @@
 /** Compiles texts like `check`, with all rules and no targets. */
 
+import * as adviser from "../../src/advice/adviser.ts";
 import { rules } from "../../src/advice/rules/index.ts";
+import { reviseFixes } from "../../src/advice/rules/production-patch.ts";
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
 import type { FileKeysReader, Load, SourceFile } from "../../src/base/text/source.ts";
 import { type Checked, check, type Resolution, resolve } from "../../src/compiler/compile.ts";
@@ -36,7 +38,7 @@ export function resolveSources(
   const read = new Map(Object.entries(files).map(([name, text]) => [name, { name, text }]));
   const load: Load = (file) =>
     read.get(file) ?? { problem: "missing", text: "there is no such file" };
-  const plan = { load, knownCodes: knownCodes(), readKeys, readValues: readOwnValues };
+  const plan = { load, adviser, knownCodes: knownCodes(), readKeys, readValues: readOwnValues };
   return resolve(sources, plan);
 }
 
@@ -46,6 +48,8 @@ export function checkResolution(
 ): Checked {
   return check(resolution, {
     comparisonCodes,
+    reviseFixes,
+    adviser,
     rules: chosen,
     targets,
     request: {},

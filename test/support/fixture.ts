@@ -2,7 +2,9 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import * as adviser from "../../src/advice/adviser.ts";
 import { rules } from "../../src/advice/rules/index.ts";
+import { reviseFixes } from "../../src/advice/rules/production-patch.ts";
 import type { OutputFile } from "../../src/compiler/artifact.ts";
 import { type Checked, check, type Resolution, resolve } from "../../src/compiler/compile.ts";
 import type { Environment, Rule } from "../../src/compiler/passes/rule.ts";
@@ -44,6 +46,7 @@ export function resolveFixture(folder: string, text?: string): Resolution {
         ? read(file)
         : { problem: "missing", text: "no such file" };
     },
+    adviser,
     knownCodes: codes,
     readKeys: readYamlKeys,
     readValues: readOwnValues,
@@ -59,6 +62,8 @@ export function checkFixture(
 ): Checked {
   return check(resolution, {
     comparisonCodes,
+    reviseFixes,
+    adviser,
     rules: rules,
     checkMerged,
     ...(checkAs === undefined ? {} : { checkAs }),
@@ -72,7 +77,14 @@ export function checkForAllTargets(
   resolution: Resolution,
   chosen: readonly Rule[] = rules,
 ): Checked {
-  return check(resolution, { comparisonCodes, rules: chosen, targets, checkMerged });
+  return check(resolution, {
+    comparisonCodes,
+    reviseFixes,
+    adviser,
+    rules: chosen,
+    targets,
+    checkMerged,
+  });
 }
 
 /** The files of a cluster for one target. Empty if the target does not support the cluster. */

@@ -2,12 +2,12 @@
 
 import type { Advice } from "../../base/diagnostics/advice.ts";
 import { listed } from "../../base/text/lists.ts";
-import type { Question } from "../../compiler/bind/question.ts";
+import { explainPlaceholders } from "../../compiler/bind/placeholders.ts";
+import type { Question } from "../../compiler/bind/surroundings.ts";
 import type * as ast from "../../compiler/syntax/ast.ts";
+import type { StatementPath } from "../../compiler/syntax/edit.ts";
 import { clusterAt, locate } from "../../compiler/syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
-import { explainPlaceholders } from "./placeholders.ts";
-import type { StatementPath } from "./term.ts";
 
 export interface Answer {
   readonly paths: readonly StatementPath[];

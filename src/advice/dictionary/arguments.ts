@@ -4,14 +4,11 @@ import type { Advice } from "../../base/diagnostics/advice.ts";
 import { types } from "../../compiler/bind/evaluate.ts";
 import { matchForms } from "../../compiler/bind/forms.ts";
 import {
-  fieldOf,
   ownValues,
   plainWord,
   type Question,
   surroundingsIn,
-  valuesOf,
-  valueText,
-} from "../../compiler/bind/question.ts";
+} from "../../compiler/bind/surroundings.ts";
 import type * as ast from "../../compiler/syntax/ast.ts";
 import {
   authorizationSwitch,
@@ -22,6 +19,7 @@ import {
   stopTimeout,
   toleration,
 } from "./conversions.ts";
+import { fieldOf, valuesOf, valueText } from "./question.ts";
 import { asValue } from "./term.ts";
 
 /** Each returns undefined for arguments that it does not recognize. */

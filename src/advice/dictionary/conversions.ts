@@ -1,19 +1,16 @@
 /** Settings whose values have another shape in Kubernetes. Each function is a `convert` of the dictionary. */
 
+import { readVariable } from "../../compiler/bind/hints.ts";
 import {
-  componentOf,
-  fieldOf,
   innerEntries,
   ownValues,
   plainWord,
   type Question,
-  readersOf,
-  valuesOf,
-} from "../../compiler/bind/question.ts";
+} from "../../compiler/bind/surroundings.ts";
 import type * as ast from "../../compiler/syntax/ast.ts";
 import { locate } from "../../compiler/syntax/find.ts";
 import { quoted } from "../../compiler/syntax/tokens.ts";
-import { readVariable } from "./logins.ts";
+import { componentOf, fieldOf, readersOf, valuesOf } from "./question.ts";
 import { asValue } from "./term.ts";
 
 function fieldValue({ written }: Question, names: string): string | undefined {

@@ -6,16 +6,14 @@ import { once } from "../../base/text/once.ts";
 import { productNames, roleNames } from "../../catalog/products.ts";
 import {
   blockKindOf,
-  componentOf,
-  fieldOf,
-  headText,
   ownValues,
   plainWord,
   type Question,
-  targetOf,
-} from "../../compiler/bind/question.ts";
+} from "../../compiler/bind/surroundings.ts";
+import type { StatementPath } from "../../compiler/syntax/edit.ts";
 import { rightHead } from "./arguments.ts";
-import { pathFor, type StatementPath } from "./term.ts";
+import { componentOf, fieldOf, headText, targetOf } from "./question.ts";
+import { pathFor } from "./term.ts";
 
 /** A statement or setting, with the heads of the blocks around it. */
 interface Home {

@@ -6,17 +6,12 @@
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import {
   blockKindOf,
-  componentOf,
-  fieldOf,
-  hasTopics,
-  headFrom,
-  headText,
   innerEntries,
   ownValues,
   plainWord,
   type Question,
-  targetOf,
-} from "../../compiler/bind/question.ts";
+} from "../../compiler/bind/surroundings.ts";
+import type { StatementPath } from "../../compiler/syntax/edit.ts";
 import { locate } from "../../compiler/syntax/find.ts";
 import { accessTerms } from "./access.ts";
 import { type Answer, adviceFor, describeOmitted, type Translation } from "./advice.ts";
@@ -26,7 +21,8 @@ import { entryAt, isOwnWord, statementElsewhere, statementWithArgument } from ".
 import { featureTerms } from "./features.ts";
 import { writeCredentials } from "./logins.ts";
 import { milvusTerms } from "./milvus.ts";
-import { asValue, type StatementPath, statementFor, type Term } from "./term.ts";
+import { componentOf, fieldOf, hasTopics, headFrom, headText, targetOf } from "./question.ts";
+import { asValue, statementFor, type Term } from "./term.ts";
 import { findTopic } from "./topics/index.ts";
 import { fieldNamed, helpForUnmodelled } from "./unmodelled.ts";
 import { workloadTerms } from "./workloads.ts";

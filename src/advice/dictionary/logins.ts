@@ -1,13 +1,6 @@
 /** Reads where a guessed user or password comes from. Any other value may be the password, and is not repeated. */
 
-/** Returns `env X` for `"${X}"`, `"$X"` or `env X`. A default after the name is left out. */
-export function readVariable(values: readonly string[]): string | undefined {
-  const text = values.join(" ");
-  const [, ...names] =
-    /^\$\{([A-Za-z_]\w*)(?::?[-?].*)?\}$|^(?:\$|env )([A-Z_][A-Z\d_]*)$/.exec(text) ?? [];
-  const name = names.find(Boolean);
-  return name && `env ${name}`;
-}
+import { readVariable } from "../../compiler/bind/hints.ts";
 
 const userWord = /^(?:root[-_]?)?user(?:name)?$|^access[-_]?key$/i;
 const passwordWord = /^(?:root[-_]?)?password$|^secret[-_]?key$/i;

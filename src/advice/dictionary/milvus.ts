@@ -1,7 +1,7 @@
 /** The dictionary's words for what the chart and the operator say about Milvus, its stores and its operation. */
 
+import { storeLoginNote } from "../../compiler/bind/placeholders.ts";
 import { authorizationSwitch, chartMonitor, monitorSettings, rootSecret } from "./conversions.ts";
-import { storeLoginNote } from "./placeholders.ts";
 import type { Term } from "./term.ts";
 import { userIdNote } from "./topics/access.ts";
 

@@ -1,16 +1,10 @@
 /** One row of the dictionary, and how its statement gets the user's values. */
+
 import { roleNames } from "../../catalog/products.ts";
-import {
-  componentOf,
-  fieldOf,
-  headText,
-  innerEntries,
-  ownValues,
-  type Question,
-  targetOf,
-  valuesOf,
-} from "../../compiler/bind/question.ts";
+import { innerEntries, ownValues, type Question } from "../../compiler/bind/surroundings.ts";
+import type { StatementPath } from "../../compiler/syntax/edit.ts";
 import { quoted } from "../../compiler/syntax/tokens.ts";
+import { componentOf, fieldOf, headText, targetOf, valuesOf } from "./question.ts";
 
 export interface Term {
   /** Words of other tools, in any one spelling. The manual lists those before a `|`. */
@@ -35,13 +29,6 @@ export interface Term {
   readonly keepsBlock?: boolean;
   /** The names of a field in the user's block that needs a statement of its own. */
   readonly separateField?: string;
-}
-
-/** The heads of the blocks, the outermost first, and then the setting. */
-export type StatementPath = readonly string[];
-
-export function nested(path: StatementPath): string {
-  return path.reduceRight((inner, head) => `${head} { ${inner} }`);
 }
 
 /** The statement with all its placeholders, for the manual. */

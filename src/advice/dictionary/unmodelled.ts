@@ -1,14 +1,8 @@
 /** Fields that the language has no setting for, and where each target takes them. */
 import { podFields } from "../../../grammar/pod-fields.ts";
 import { roleNames } from "../../catalog/products.ts";
-import {
-  componentOf,
-  plainWord,
-  type Question,
-  readersOf,
-  targetOf,
-  valuesOf,
-} from "../../compiler/bind/question.ts";
+import { plainWord, type Question } from "../../compiler/bind/surroundings.ts";
+import { componentOf, readersOf, targetOf, valuesOf } from "./question.ts";
 import { asValue } from "./term.ts";
 
 /** The object that has some fields, and their path in it. */

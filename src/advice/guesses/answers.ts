@@ -1,11 +1,13 @@
 /** Asks the dictionary for each phrase of a guess, and puts the answers together. */
 
-import { headFrom, plainWord, type StatementContext } from "../../compiler/bind/question.ts";
+import { plainWord, type StatementContext } from "../../compiler/bind/surroundings.ts";
 import type * as ast from "../../compiler/syntax/ast.ts";
+import type { StatementPath } from "../../compiler/syntax/edit.ts";
 import type { Answer } from "../dictionary/advice.ts";
 import { listSettings } from "../dictionary/elsewhere.ts";
 import { answerTo } from "../dictionary/index.ts";
-import { asValue, type StatementPath } from "../dictionary/term.ts";
+import { headFrom } from "../dictionary/question.ts";
+import { asValue } from "../dictionary/term.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
 import { findBlock } from "../dictionary/topics/topic.ts";
 import type { Phrase, Reading } from "./phrases.ts";

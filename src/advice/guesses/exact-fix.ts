@@ -1,12 +1,14 @@
 /** Lets `--fix` write the statement that a help advises, if that says what the user wrote and nothing else. */
+
 import { safeFix, tentative, using } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
 import { roleNames } from "../../catalog/products.ts";
-import { headText, plainWord, type StatementContext } from "../../compiler/bind/question.ts";
+import type { Attempt } from "../../compiler/bind/scope.ts";
+import { plainWord, type StatementContext } from "../../compiler/bind/surroundings.ts";
 import { atTopLevel } from "../dictionary/advice.ts";
+import { headText } from "../dictionary/question.ts";
 import { partialAnswerNote } from "./answers.ts";
-import type { Attempt } from "./report.ts";
 import { type BindPlainly, isFixable } from "./trial.ts";
 import { splitWords } from "./words.ts";
 

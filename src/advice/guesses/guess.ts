@@ -5,23 +5,18 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
-import { lookUp, type Scope } from "../../compiler/bind/bound.ts";
-import {
-  componentOf,
-  hasTopics,
-  headFrom,
-  headText,
-  innerEntries,
-} from "../../compiler/bind/question.ts";
+import { type Attempt, lookUp, type Scope } from "../../compiler/bind/scope.ts";
+import { innerEntries } from "../../compiler/bind/surroundings.ts";
 import { hasSkippedWords } from "../../compiler/syntax/find.ts";
 import { type Answer, adviceFor } from "../dictionary/advice.ts";
 import { termsFor, translate } from "../dictionary/index.ts";
+import { componentOf, hasTopics, headFrom, headText } from "../dictionary/question.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
 import { shapes } from "../dictionary/topics/topic.ts";
 import { answerValues } from "../dictionary/values/index.ts";
 import { answerReading } from "./answers.ts";
 import { readPhrases } from "./phrases.ts";
-import { type Attempt, describeGuess } from "./report.ts";
+import { describeGuess } from "./report.ts";
 import { type BindPlainly, isFixable } from "./trial.ts";
 import { withBlockKept } from "./whole-help.ts";
 import { findComponent, isKeyword, splitWords } from "./words.ts";

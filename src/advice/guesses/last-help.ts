@@ -1,10 +1,10 @@
 /** Gives a help to the errors that have neither one nor a fix, so that no message is a dead end. */
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../base/text/source.ts";
-import { lookUp } from "../../compiler/bind/bound.ts";
+import { type Attempt, lookUp } from "../../compiler/bind/scope.ts";
 import { adviceFor } from "../dictionary/advice.ts";
 import { answerTo, termsFor } from "../dictionary/index.ts";
-import type { Attempt } from "./report.ts";
 import { withBlockKept } from "./whole-help.ts";
 
 export function withLastHelp(

@@ -2,7 +2,7 @@
 import { findKey } from "../../catalog/configuration.ts";
 import { isUndeployable } from "../../catalog/products.ts";
 import { stableVersion } from "../../catalog/version.ts";
-import { plainWord } from "../../compiler/bind/question.ts";
+import { plainWord } from "../../compiler/bind/surroundings.ts";
 import { listInnerWords } from "../dictionary/elsewhere.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
 import { isStore, shapes } from "../dictionary/topics/topic.ts";

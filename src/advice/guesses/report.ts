@@ -1,21 +1,13 @@
 /** Words the error for a guess. */
+
 import { createReport, diagnosticOf, unsafeFix } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
-import { lookUp, type Scope } from "../../compiler/bind/bound.ts";
 import { bindCodes } from "../../compiler/bind/diagnostics.ts";
-import type * as ast from "../../compiler/syntax/ast.ts";
+import { type Attempt, lookUp } from "../../compiler/bind/scope.ts";
 import { type Answer, adviceFor, type Translation } from "../dictionary/advice.ts";
 import type { Reading } from "./phrases.ts";
 import { isKeyword, splitWords, type Word } from "./words.ts";
-
-export interface Attempt {
-  readonly written: ast.Entry;
-  readonly siblings: readonly ast.Entry[];
-  readonly scope: Scope;
-  /** What the binder has found in the name and the arguments. */
-  readonly errors: readonly Diagnostic[];
-}
 
 /** Returns the one error for the statement at `span`. Its fix is only offered, because the reading may be wrong. */
 export function describeGuess(

@@ -3,8 +3,8 @@ import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../base/diagnostics/fix.ts";
 import { textOfSpan } from "../../base/text/source.ts";
 import type * as ast from "../../compiler/syntax/ast.ts";
+import type { StatementPath } from "../../compiler/syntax/edit.ts";
 import { parse } from "../../compiler/syntax/parse.ts";
-import type { StatementPath } from "../dictionary/term.ts";
 
 /** Binds a cluster without reading guesses. It is passed in, because the binder imports this folder. */
 export type BindPlainly = (cluster: ast.Cluster) => readonly Diagnostic[];

@@ -4,12 +4,13 @@ import { type Advice, advising, toWrite } from "../../base/diagnostics/advice.ts
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";
-import { innerEntries, plainWord, valueText } from "../../compiler/bind/question.ts";
+import type { Attempt } from "../../compiler/bind/scope.ts";
+import { innerEntries, plainWord } from "../../compiler/bind/surroundings.ts";
 import type * as ast from "../../compiler/syntax/ast.ts";
 import { type Answer, describeOmitted } from "../dictionary/advice.ts";
 import { settingsOf } from "../dictionary/index.ts";
+import { valueText } from "../dictionary/question.ts";
 import { partialAnswerNote } from "./answers.ts";
-import type { Attempt } from "./report.ts";
 import { isKeyword } from "./words.ts";
 
 type Statement = Pick<Attempt, "written" | "scope">;

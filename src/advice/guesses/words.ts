@@ -2,7 +2,7 @@
 
 import { type Span, textOfSpan } from "../../base/text/source.ts";
 import { componentNames } from "../../catalog/products.ts";
-import { plainWord } from "../../compiler/bind/question.ts";
+import { plainWord } from "../../compiler/bind/surroundings.ts";
 import { isKnownWord } from "../dictionary/index.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
 import { shapes } from "../dictionary/topics/topic.ts";

@@ -1,9 +1,5 @@
-/** The rules of programs, by category: one folder and one list each. file-rules.ts lists the others. */
-
-import * as networks from "../../compiler/passes/networks/index.ts";
-import * as order from "../../compiler/passes/order/index.ts";
-import * as ports from "../../compiler/passes/ports/index.ts";
-import type { Rule } from "../../compiler/passes/rule.ts";
+/** All rules for cluster files: the compiler's passes, and one folder for each other category. */
+import { type ListedRule, listRules, passRules } from "../../compiler/passes/index.ts";
 import * as configuration from "./configuration/index.ts";
 import * as dependencies from "./dependencies/index.ts";
 import * as resources from "./resources/index.ts";
@@ -13,21 +9,16 @@ import * as survival from "./survival/index.ts";
 import * as topology from "./topology/index.ts";
 import * as versions from "./versions/index.ts";
 
-export interface ListedRule extends Rule {
-  /** The folder of the rule. */
-  readonly category: string;
-}
-
-/** The passes that compile.ts describes. */
-const passes = { ports, order, networks, survival };
-
-export const rules: readonly ListedRule[] = Object.entries({
-  ...passes,
-  dependencies,
-  topology,
-  security,
-  versions,
-  storage,
-  resources,
-  configuration,
-}).flatMap(([category, own]) => Object.values<Rule>(own).map((rule) => ({ ...rule, category })));
+export const rules: readonly ListedRule[] = [
+  ...passRules,
+  ...listRules({
+    survival,
+    dependencies,
+    topology,
+    security,
+    versions,
+    storage,
+    resources,
+    configuration,
+  }),
+];

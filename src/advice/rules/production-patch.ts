@@ -2,9 +2,12 @@
  * The fixes that make up the patch of `check --as production --fix --unsafe-fixes`. Without `--as production`, they are
  * only offered, because most of them decide something about a cluster that may already run.
  */
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Finding } from "../../compiler/passes/rule.ts";
+import type { RulePlan } from "../../compiler/passes/run.ts";
 import type { Resolved } from "../../ir/origins.ts";
-import { closedPorts } from "./unsafe-fixes.ts";
+import { closedPorts, withUnsafeFix } from "./unsafe-fixes.ts";
 
 const newStores =
   "These fixes change the data stores. If the cluster already has data, read " +
@@ -103,4 +106,18 @@ export function withProductionFix(diagnostic: Diagnostic, cluster: Resolved): Di
 
   const step = [...consequences.keys()].indexOf(diagnostic.code) + 1;
   return { ...diagnostic, fixes: [{ ...fix, warning, step, obstacle: undefined }, ...others] };
+}
+
+/** Returns the diagnostic with its cluster, and with a `warning` on the fix that `--unsafe-fixes` applies. */
+export function reviseFixes(
+  { diagnostic, about }: Finding,
+  checkAs: RulePlan["checkAs"],
+): Diagnostic {
+  if (diagnostic.fixes.length === 0) return diagnostic;
+
+  const finding = withUnsafeFix(
+    { ...diagnostic, cluster: about.origins.placeOf([]) },
+    about.deployment,
+  );
+  return checkAs === "production" ? withProductionFix(finding, about) : finding;
 }

@@ -1,10 +1,6 @@
 /** Shorthands for the YAML examples of rules. */
 
-/**
- * A whole file, or lines for the services of a small Compose file: `{ standalone: "ports: [9091:9091]" }`. A line
- * replaces the one with the same key, and a key alone (`restart:`) removes it. An upper-case key is a variable.
- */
-export type YamlExample = string | Readonly<Record<string, string | readonly string[]>>;
+import type { YamlExample } from "../../compiler/passes/yaml.ts";
 
 const services: Readonly<Record<string, readonly string[]>> = {
   etcd: [

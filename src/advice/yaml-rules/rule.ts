@@ -1,27 +1,17 @@
-/** How a rule applies to YAML files, and what its own check of the view gets. Only types: no reader is loaded. */
+/** Types and helpers for the checks of YAML files. */
 
-import type { CodeDefinition, Place, WithParams } from "../../base/diagnostics/define.ts";
+import { diagnosticOf, type Place, type WithParams } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
+import type { Description, Environment, Messages, Rule } from "../../compiler/passes/rule.ts";
+import type { Applied, Decompiled } from "../../compiler/passes/yaml.ts";
 import type { Deployment } from "../../ir/schema.ts";
 import type { Layer } from "../../view/cluster/settings.ts";
 import type { YamlNode } from "../../view/node.ts";
-import type { Reader, Spelled, Store, Unread, View, Workload } from "../../view/view.ts";
-import type { YamlExample } from "../rules/yaml-examples.ts";
+import type { Reader, Store, Unread, View, Workload } from "../../view/view.ts";
 
-type Messages = CodeDefinition["messages"];
-
-export type OnYaml<M extends Messages> = ViaProgram<M> | ViaView<M> | Never;
-
-/** The rule's check of the IR runs on the program that the files decompile to. */
-export interface ViaProgram<M extends Messages> extends Applied {
-  readonly via: "program";
-  /** What must be known for the finding to be certain. */
-  readonly needs?: readonly ("version" | "settings")[];
-  /** An error in programs, but a warning here, because such a deployment can be running. */
-  readonly isTolerated?: true;
-  /** What the labels say in a program has a finding of its own in YAML. */
-  readonly withoutLabels?: true;
+/** The rule's check of the IR runs on the decompiled files, with additions that need the view. */
+export interface ViaProgram<M extends Messages> extends Decompiled {
   /** Drops a finding, which is already at its place in the YAML. */
   readonly unless?: (finding: Diagnostic, view: View) => boolean;
   /** For further cases that no program can say. */
@@ -34,35 +24,17 @@ export interface ViaView<M extends Messages> extends Applied {
   check(context: ViewContext<M>): void;
 }
 
-interface Never {
-  readonly via: "never";
-  /** A sentence for `milvusc explain`. */
-  readonly reason: string;
+export interface YamlCheck<M extends Messages = Messages> {
+  readonly code: string;
+  readonly yaml: ViaProgram<M> | ViaView<M>;
 }
 
-interface Applied {
-  /** Marks the findings, and puts them first. */
-  readonly harm?: Harm | undefined;
-  /** One written value causes the finding, so it holds for a part of Helm values too. */
-  readonly isLocal?: true | undefined;
-  /** Replaces the rule's help, if that speaks of statements. */
-  readonly help?: string | ((wording: Wording) => string);
-  readonly examples: { readonly wrong: YamlExample; readonly right: YamlExample };
-}
-
-/** Words of the file's format, for a help. */
-export interface Wording {
-  /** The field of the affected component, in backticks. */
-  readonly field: (setting: Spelled) => string;
-  /** How to set a configuration key: as a variable, or in the installer's section. */
-  readonly key: (name: string) => string;
-  /** How to keep a password out of the file. */
-  readonly secret: string;
-  /** The Milvus version, or the default one. */
-  readonly version: string;
-  /** Whether the file has values for the Helm chart. */
-  readonly isChart: boolean;
-  readonly finding: Diagnostic;
+/** Defines the check for a rule that has `yaml: { via: "yaml-rules" }`. checks.ts lists these checks. */
+export function defineYamlCheck<M extends Messages>(
+  { code }: Rule<M>,
+  yaml: YamlCheck<NoInfer<M>>["yaml"],
+): YamlCheck {
+  return { code, yaml };
 }
 
 /** One deployment in YAML files, and how much of it could be read. */
@@ -110,3 +82,36 @@ export type SpanReport<M extends Messages> = <V extends keyof M & string>(
   variant: V,
   place: SpanPlace & WithParams<M[V]>,
 ) => void;
+
+/** A rule about a mistake that only a YAML file can have. */
+export interface FileRule extends Description {
+  readonly yaml: ViaView<Messages>;
+}
+
+export function defineFileRule<const M extends Messages>(
+  definition: Description<M> & Pick<ViaView<M>, "harm" | "isLocal" | "examples" | "check">,
+): FileRule {
+  const { harm, isLocal, examples, check, ...rest } = definition;
+  return { ...rest, yaml: { via: "view", harm, isLocal, examples, check } };
+}
+
+/** The `report` of a check that knows its spans. It adds nothing if the rule is off in this environment. */
+export function createSpanReport<M extends Messages>(
+  rule: Description<M> & { readonly harm?: Harm | undefined },
+  environment: Environment,
+  add: (diagnostic: Diagnostic) => void,
+): SpanReport<M> {
+  const usual = typeof rule.severity === "string" ? rule.severity : rule.severity[environment];
+  return (variant, place) => {
+    const severity = place.severity ?? usual;
+    if (severity === "off") return;
+    const diagnostic = diagnosticOf(rule.code, { ...rule, severity }, variant, place);
+    const { component, isSolvedByOpenShift, harm = rule.harm } = place;
+    add({
+      ...diagnostic,
+      component,
+      ...(isSolvedByOpenShift && { isSolvedByOpenShift }),
+      ...(harm && harm !== "none" && severity !== "note" && { harm }),
+    });
+  };
+}

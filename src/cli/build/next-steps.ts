@@ -19,7 +19,7 @@ import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
-import { joinEnvFiles, readEnvFiles } from "../../view/project/env-files.ts";
+import { isSetIn, joinEnvFiles, readEnvFiles } from "../../view/project/env-files.ts";
 import type { Call } from "../command.ts";
 import { defaultPrograms } from "../selection.ts";
 import { findInstallerNear } from "./installers.ts";
@@ -52,6 +52,8 @@ export async function nextSteps(
     const isFirst = added.includes(output) && !areMany;
     const canApply = isFirst || (differences.length > 0 && differences.every(isApplicable));
     const includedBy = verdict?.includers.get(`${cluster} ${target}`);
+    const envFiles = readEnvFiles(main, includedBy, (path) => contentOf(host, path));
+    const variables = joinEnvFiles(envFiles)?.text;
     const steps = emitter?.nextSteps?.(resolved, {
       folder,
       isFirst,
@@ -66,8 +68,7 @@ export async function nextSteps(
       earlierText: joinEarlierTexts(states),
       changedFiles: changed.map(({ path }) => basename(path)),
       includedBy,
-      variables: joinEnvFiles(readEnvFiles(main, includedBy, (path) => contentOf(host, path)))
-        ?.text,
+      isSet: (name) => isSetIn(variables, name),
       project: verdict?.projects.get(`${cluster} ${target}`),
       exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
       isTracked: (path) => exposureOf(host, path) === "tracked",

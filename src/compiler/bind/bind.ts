@@ -3,24 +3,18 @@
 import { type Entries, type Entry, type Form, own } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { roleStatement, statements } from "../../../grammar/vocabulary.ts";
-import { withExactFix } from "../../advice/guesses/exact-fix.ts";
-import { readGuess, withClosers, withoutFutileFixes } from "../../advice/guesses/guess.ts";
-import { withLastHelp } from "../../advice/guesses/last-help.ts";
-import type { Attempt } from "../../advice/guesses/report.ts";
-import { withWholeHelp } from "../../advice/guesses/whole-help.ts";
 import { createReport } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
-import { once } from "../../base/text/once.ts";
+import { createCache } from "../../base/text/once.ts";
 import { joinSpans, type Span } from "../../base/text/source.ts";
 import { isUndeployable, roleNames } from "../../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
 import { hasSkippedWords } from "../syntax/find.ts";
-import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } from "./bound.ts";
+import { type Body, type Bound, type BoundValue, bodyOf } from "./bound.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { types } from "./evaluate.ts";
 import { matchForms, withoutNotInherited } from "./forms.ts";
 import { keyOf } from "./inherit.ts";
-import { surroundingsIn } from "./question.ts";
 import { addStatement } from "./repeats.ts";
 import {
   type ExpectedArgument,
@@ -28,7 +22,9 @@ import {
   reportWrongArguments,
   reportWrongValue,
 } from "./reports.ts";
+import { type Adviser, type Attempt, lookUp, type Scope } from "./scope.ts";
 import { gatherItems, splitAtNames } from "./separators.ts";
+import { surroundingsIn } from "./surroundings.ts";
 import {
   intendedName,
   reportBlock,
@@ -52,12 +48,22 @@ interface Binder {
   guessesLeft: number;
 }
 
-export const bind = once((cluster: ast.Cluster): Result<Body> => bindCluster(cluster, 50));
+const bodies = createCache<Result<Body>>();
 
-export function bindCluster(cluster: ast.Cluster, guessesLeft: number): Result<Body> {
+/** Returns the statements that a cluster declares itself. An editor asks after each keystroke, so they are kept. */
+export function bind(cluster: ast.Cluster, adviser?: Adviser): Result<Body> {
+  return bodies([cluster, adviser ?? cluster], () => bindCluster(cluster, adviser, 50));
+}
+
+export function bindCluster(
+  cluster: ast.Cluster,
+  adviser?: Adviser,
+  guessesLeft = 0,
+): Result<Body> {
   const diagnostics: Diagnostic[] = [];
   const report = createReport(bindCodes, (diagnostic) => diagnostics.push(diagnostic));
-  const scope = { entries: bodyEntries, known: bodyNames, surroundings: surroundingsIn(cluster) };
+  const surroundings = surroundingsIn(cluster);
+  const scope = { entries: bodyEntries, known: bodyNames, surroundings, adviser };
   return {
     value: bindEntries({ report, diagnostics, guessesLeft }, cluster.entries, scope),
     diagnostics,
@@ -95,34 +101,18 @@ function reviewErrors(
   start: number,
   attempt: Omit<Attempt, "errors">,
 ): readonly string[] | undefined {
-  if (binder.guessesLeft === 0) return undefined;
-  const { diagnostics } = binder;
-  const errors = diagnostics.slice(start).filter((error) => !isInBlock(error, attempt.written));
+  const { adviser } = attempt.scope;
+  if (adviser === undefined || binder.guessesLeft === 0) return undefined;
+  const found = binder.diagnostics.slice(start);
+  const errors = found.filter((error) => !isInBlock(error, attempt.written));
   if (errors.length === 0 && !hasSkippedWords(attempt.written)) return undefined;
   binder.guessesLeft -= 1;
 
-  const bindPlainly = (cluster: ast.Cluster) => bindCluster(cluster, 0).diagnostics;
-  const span = withClosers(attempt.written.span);
-  const withFix = (error: Diagnostic) => withExactFix(error, span, attempt, bindPlainly);
-  const guess = readGuess({ ...attempt, errors }, bindPlainly);
-  if (guess !== undefined) {
-    diagnostics.splice(start, Infinity, withFix(withWholeHelp(guess.error, attempt)));
-    return guess.keywords;
-  }
-
-  const reviewed = withoutFutileFixes({ ...attempt, errors }, bindPlainly);
-  const ownErrors = new Set(errors);
-  for (const [index, error] of diagnostics.slice(start).entries())
-    if (ownErrors.has(error))
-      diagnostics[start + index] = withWholeHelp(
-        withLastHelp(reviewed.get(error) ?? error, attempt),
-        attempt,
-      );
-
-  const [only, another] = diagnostics.slice(start);
-  if (only && !another && ownErrors.size === 1 && !only.fixes.some(({ safe }) => safe))
-    diagnostics[start] = withFix(only);
-  return undefined;
+  const bindPlainly = (cluster: ast.Cluster) => bindCluster(cluster, adviser).diagnostics;
+  const { diagnostics, meant } = adviser.review({ ...attempt, errors }, found, bindPlainly);
+  binder.diagnostics.length = start;
+  for (const diagnostic of diagnostics) binder.diagnostics.push(diagnostic);
+  return meant;
 }
 
 function isInBlock({ primary }: Diagnostic, { items }: ast.Entry): boolean {
@@ -180,10 +170,13 @@ function bindGroup(
   const { report } = binder;
   const settings = bindBlock(binder, written, entry, group, scope);
   const ownValues = withoutNotInherited(entry, group.values);
-  const match = matchingForm(report, written, entry, {
-    ...group,
-    values: ownValues ?? group.values,
-  });
+  const match = matchingForm(
+    report,
+    written,
+    entry,
+    { ...group, values: ownValues ?? group.values },
+    scope,
+  );
   if (match === undefined) return undefined;
   const [first] = group.values;
   if (entry.settingsBy && first && own(entry.settingsBy, first.text.text) === undefined) {
@@ -194,7 +187,7 @@ function bindGroup(
   for (const part of match.form) {
     if (typeof part === "string") continue;
     const values = (match.args.get(part.name) ?? []).map((value) =>
-      evaluate(report, { argument: part, name, written }, value),
+      evaluate(report, { argument: part, name, written, scope }, value),
     );
     if (values.includes(undefined)) return undefined;
     args.set(part.name, values as BoundValue[]);
@@ -212,10 +205,11 @@ function matchingForm(
   written: ast.Entry,
   entry: Entry,
   group: Group,
+  scope: Scope,
 ): { readonly form: Form; readonly args: ReadonlyMap<string, readonly ast.Value[]> } | undefined {
   const match = matchForms(entry, group.values);
   if (match.kind === "fits") return match;
-  reportWrongArguments(report, written, entry, group, match);
+  reportWrongArguments(report, written, entry, group, match, scope);
   // Let `allow CODE` suppress its warning even if the reason is missing, so that the user sees only one diagnostic.
   const isAllow = match.kind === "missing" && entry === statements.allow;
   if (!isAllow || group.values.length !== 1) return undefined;
@@ -227,7 +221,7 @@ function bindBlock(
   written: ast.Entry,
   entry: Entry,
   { values, block }: Group,
-  { surroundings: outer }: Scope,
+  { surroundings: outer, adviser }: Scope,
 ): Body {
   const [first] = values;
   const { open, settingsBy, list } = entry;
@@ -239,7 +233,8 @@ function bindBlock(
   const entries = (settingsBy ? own(settingsBy, word) : entry)?.settings;
   const surroundings = { ...outer, around: [...outer.around, { name, values }] };
   if (entries === undefined && open === undefined) {
-    if (settingsBy === undefined) reportBlock(binder.report, name, block, surroundings);
+    if (settingsBy === undefined)
+      reportBlock(binder.report, name, block, { surroundings, adviser });
     return new Map();
   }
   return bindEntries(binder, block.entries, {
@@ -249,6 +244,7 @@ function bindBlock(
     owner: settingsBy ? `${name} ${word}` : list === "items" && first ? word : name,
     ownerEntry: written,
     surroundings,
+    adviser,
   });
 }
 

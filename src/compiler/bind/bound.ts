@@ -1,28 +1,9 @@
 /** Types and accessors for bound statements, whose names have been looked up and whose values have been parsed. */
 
-import { type Entries, type Entry, type Form, own, type Spelt } from "../../../grammar/entry.ts";
+import type { Entry, Form, Spelt } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { ParentCount } from "../../ir/origins.ts";
-import type * as ast from "../syntax/ast.ts";
-import type { StatementContext } from "./question.ts";
-
-/** The names allowed in a cluster's body or in a block. */
-export interface Scope {
-  readonly entries: Entries;
-  /** Names of `entries`. */
-  readonly known: readonly string[];
-  /** Set if the block allows any name, as `config` and `variables` do. */
-  readonly open?: Entry | undefined;
-  /** The statement that owns the block, such as `proxy` in `proxy { … }`. Undefined for a cluster's body. */
-  readonly owner?: string;
-  readonly ownerEntry?: ast.Entry;
-  readonly surroundings: StatementContext;
-}
-
-export function lookUp({ entries, open }: Scope, name: string): Entry | undefined {
-  return open ?? own(entries, name);
-}
 
 /** A parsed argument value (see evaluate.ts). */
 export type Value =

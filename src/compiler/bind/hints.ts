@@ -1,4 +1,4 @@
-/** Names that a fix replaces, and hints that several messages share. dictionary/ has the words of other tools. */
+/** Names that a fix replaces, and hints that several messages share. */
 
 /** Maps names from other tools to the equivalent statement. */
 export const otherNames = {
@@ -36,3 +36,17 @@ export function webUiHint(role: string): string {
 export const literalKafkaUser =
   "To keep the Kafka user name in the cluster file, set `kafka.saslUsername` in `config`. See `milvusc " +
   "explain queues`.";
+
+/** Returns `env X` for `"${X}"`, `"$X"` or `env X`. A default after the name is left out. */
+export function readVariable(values: readonly string[]): string | undefined {
+  const text = values.join(" ");
+  const [, ...names] =
+    /^\$\{([A-Za-z_]\w*)(?::?[-?].*)?\}$|^(?:\$|env )([A-Z_][A-Z\d_]*)$/.exec(text) ?? [];
+  const name = names.find(Boolean);
+  return name && `env ${name}`;
+}
+
+export const zeroReplicas =
+  "The minimum is 1, because Milvus needs all of its components. To stop a cluster, see `milvusc explain stopping`.";
+
+export const offWord = /^(?:off|false|no|none|disabled?)$/;

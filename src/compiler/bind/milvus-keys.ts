@@ -1,6 +1,6 @@
 /** Searches the keys of milvus.yaml for a word that neither the language nor the dictionary has. */
 import { keyNames } from "../../catalog/configuration.ts";
-import { plainWord } from "./question.ts";
+import { plainWord } from "./surroundings.ts";
 
 const mostKeys = 3;
 

@@ -1,4 +1,5 @@
 /** Binds the clusters of a file and its imports: checks names, binds bodies and merges parents. */
+
 import { createReport, nearestFix, writeFix } from "../../base/diagnostics/define.ts";
 import { createCollector, type Result } from "../../base/diagnostics/diagnostic.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
@@ -15,6 +16,7 @@ import { forMode } from "./modes.ts";
 import { inheritablePart } from "./not-inherited.ts";
 import { reportUnusedRemovals } from "./removals.ts";
 import { reportUpperCase } from "./reports.ts";
+import type { Adviser } from "./scope.ts";
 
 /** A bound cluster, merged with its parents. */
 export interface BoundCluster {
@@ -56,13 +58,17 @@ interface Declared {
 export type BodyCache = Map<ast.Cluster, Body>;
 
 /** Returns the clusters declared in this file, in order. Imported clusters only serve as parents. */
-export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly BoundCluster[]> {
+export function bindProgram(
+  file: LoadedFile,
+  cache: BodyCache,
+  adviser?: Adviser,
+): Result<readonly BoundCluster[]> {
   const log = createCollector();
   const report = createReport(bindCodes, log.add);
   const declared = declare(file, report);
   for (const { cluster, via } of declared.all) {
     if (cache.has(cluster)) continue;
-    const { value, diagnostics } = bind(cluster);
+    const { value, diagnostics } = bind(cluster, adviser);
     for (const diagnostic of diagnostics)
       log.add(via ? withImportLabel(diagnostic, via) : diagnostic);
     cache.set(cluster, value);

@@ -3,22 +3,26 @@
  * the statement would be an error. That depends on the program, so the text of a rule cannot say it.
  */
 
-import { nested } from "../../advice/dictionary/term.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { listed } from "../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
+import { nested } from "../syntax/edit.ts";
 import { clusterAt, type Located, locate } from "../syntax/find.ts";
 import { documentOf } from "../syntax/parse.ts";
 import { bind, bindCluster } from "./bind.ts";
 import type { Body, Bound } from "./bound.ts";
 import { findReplaced } from "./repeats.ts";
+import type { Adviser } from "./scope.ts";
 
 /** No block takes these, and an error in each block around the diagnostic would be slow to make. */
 const clusterStatement = /^(?:storage|target|config) /;
 
 /** Returns the diagnostics, with "(replacing your …)" after each advised statement that replaces another. */
-export function withReplacements(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+export function withReplacements(
+  diagnostics: readonly Diagnostic[],
+  adviser?: Adviser,
+): readonly Diagnostic[] {
   // Many clusters get the same advice.
   const bodies = new Map<string, Body | undefined>();
   const bindOnce = (text: string): Body | undefined => {
@@ -35,7 +39,7 @@ export function withReplacements(diagnostics: readonly Diagnostic[]): readonly D
     let { help } = diagnostic;
     const mentioned = new Set<Bound>();
     for (const statement of advises) {
-      const replaced = listReplaced(statement, diagnostic.primary, bindOnce).filter(
+      const replaced = listReplaced(statement, diagnostic.primary, bindOnce, adviser).filter(
         (bound) => !mentioned.has(bound),
       );
       if (replaced.length === 0) continue;
@@ -52,6 +56,7 @@ function listReplaced(
   statement: string,
   primary: Span,
   bindText: typeof bindAdvice,
+  adviser: Adviser | undefined,
 ): readonly Bound[] {
   const cluster = clusterAt(primary);
   if (cluster === undefined) return [];
@@ -60,7 +65,7 @@ function listReplaced(
   const heads = clusterStatement.test(statement) ? [] : listHeads(locate(primary));
   const paths = [...heads.map((_, outer) => heads.slice(0, heads.length - outer)), []];
   const advice = paths.map((path) => bindText(nested([...path, statement]))).find(Boolean);
-  return advice ? findReplaced(bind(cluster).value, advice) : [];
+  return advice ? findReplaced(bind(cluster, adviser).value, advice) : [];
 }
 
 function listHeads(located: Located | undefined): readonly string[] {
@@ -80,7 +85,7 @@ function bindAdvice(statements: string): Body | undefined {
     .replace(/\b(?:NAME|HOST|BUCKET|KEY)\b/g, "name")
     .replace(/\bENDPOINT\b/g, '"name:1"');
   const [cluster] = documentOf({ name: "help.mvs", text: `cluster a < ${filled} >` }).clusters;
-  const bound = cluster && bindCluster(cluster, 0);
+  const bound = cluster && bindCluster(cluster);
   return bound?.diagnostics.length === 0 ? bound.value : undefined;
 }
 

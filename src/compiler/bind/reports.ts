@@ -4,9 +4,6 @@ import { argumentTypes } from "../../../grammar/arguments.ts";
 import { argumentsOf } from "../../../grammar/describe.ts";
 import type { Argument, Entry } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
-import { adviseOnArguments } from "../../advice/dictionary/arguments.ts";
-import { zeroReplicas } from "../../advice/dictionary/topics/sizes.ts";
-import { shapes } from "../../advice/dictionary/topics/topic.ts";
 import { nearestFix, unsafeFix, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { type Suggestion, suggest } from "../../base/diagnostics/suggest.ts";
@@ -19,8 +16,9 @@ import { correctAddresses, exampleAddress } from "./addresses.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { isName, types } from "./evaluate.ts";
 import { describeForms, describeUsages, listChoices, type matchForms } from "./forms.ts";
-import { literalKafkaUser } from "./hints.ts";
-import { ownValues } from "./question.ts";
+import { literalKafkaUser, offWord, zeroReplicas } from "./hints.ts";
+import type { Scope } from "./scope.ts";
+import { ownValues } from "./surroundings.ts";
 
 /** The arguments and block of one statement, such as `minio(4) { … }` in `storage etcd, minio(4) { … }`. */
 export interface Group {
@@ -35,11 +33,12 @@ export interface ExpectedArgument {
   /** The name of the statement or setting, as written in the program. */
   readonly name: string;
   readonly written: ast.Entry;
+  readonly scope: Scope;
 }
 
 export function reportWrongValue(
   report: BindReport,
-  { argument, name, written: statement }: ExpectedArgument,
+  { argument, name, written: statement, scope: { adviser } }: ExpectedArgument,
   value: ast.Value,
 ): void {
   const { text } = value.text;
@@ -101,7 +100,7 @@ export function reportWrongValue(
     report("invalid-value", "wrong", {
       at,
       params: { found: text, expected: describeExpected(argument, statement) },
-      ...(adviseOnArguments(statement) ?? adviseOnValue(argument, text)),
+      ...(adviser?.adviseOnArguments(statement) ?? adviseOnValue(argument, text)),
       fixes,
     });
 }
@@ -146,6 +145,7 @@ export function reportWrongArguments(
   entry: Entry,
   group: Group,
   match: Exclude<ReturnType<typeof matchForms>, { kind: "fits" }>,
+  { adviser }: Scope,
 ): void {
   const name = written.name.text;
   const usages = describeUsages(name, entry);
@@ -154,7 +154,7 @@ export function reportWrongArguments(
     report("invalid-arguments", "missing", {
       at: joinSpans(written.name.span, last),
       params: { name, usages },
-      ...(adviseOnArguments(written) ?? {
+      ...(adviser?.adviseOnArguments(written) ?? {
         help: adviseReason(entry, group) ?? exampleOf(entry) ?? describeArguments(entry),
       }),
     });
@@ -164,7 +164,7 @@ export function reportWrongArguments(
   const found = value.text.text;
   if (match.kind === "word") {
     // The nearest spelling can mean something else: `spread node` is not `spread zone`.
-    const advice = adviseOnArguments(written);
+    const advice = adviser?.adviseOnArguments(written);
     // `and` would only go on with a list that is complete.
     const isSurplus = match.words.join() === "and";
     // A long list of forms would only distract from the one that the help gives.
@@ -215,7 +215,7 @@ export function reportWrongArguments(
   report("invalid-arguments", "surplus", {
     at: outside?.at ?? value.span,
     params: { found: outside?.name ?? found, usages },
-    ...(adviseOnArguments(written) ?? { help: surplusHelp(name, entry, group) }),
+    ...(adviser?.adviseOnArguments(written) ?? { help: surplusHelp(name, entry, group) }),
     fixes: outside?.fixes ?? [],
   });
 }
@@ -227,7 +227,7 @@ function adviseReason(entry: Entry, { values: [code, more] }: Group): string | u
 
 function suggestWord(found: string, words: readonly string[]): Suggestion | undefined {
   const isOn = /^(?:true|yes|enabled?)$/.test(found);
-  const name = isOn ? "on" : shapes.off.test(found) ? "off" : undefined;
+  const name = isOn ? "on" : offWord.test(found) ? "off" : undefined;
   return name && words.includes(name) ? { name, only: false } : suggest(found, words);
 }
 

@@ -2,14 +2,15 @@
  * Recovers from a missing or wrong `,` or `;`. The parser cannot do this: in `proxy x2 querynode x2`, only the
  * vocabulary shows that `querynode` starts a new statement.
  */
+
 import type { Entry } from "../../../grammar/entry.ts";
 import { adding, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
 import { joinSpans, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { componentNames, productNames } from "../../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
-import { lookUp, type Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { matchForms } from "./forms.ts";
+import { lookUp, type Scope } from "./scope.ts";
 
 /**
  * Reports a malformed list such as `storage etcd minio` or `storage { etcd; minio }`, and reads it as

@@ -2,7 +2,6 @@
 
 import { type Entry, own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
-import { nearestWord, translate } from "../../advice/dictionary/index.ts";
 import type { Advice } from "../../base/diagnostics/advice.ts";
 import { nearestFix, safeFix, tentative, using, writeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
@@ -12,12 +11,12 @@ import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source
 import { productNames, roleNames } from "../../catalog/products.ts";
 import { lineName, stableVersion } from "../../catalog/version.ts";
 import type * as ast from "../syntax/ast.ts";
-import type { Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { matchForms } from "./forms.ts";
 import { otherNames, otherTargets, webUiHint, webUiName } from "./hints.ts";
 import { describeKeysWith } from "./milvus-keys.ts";
-import { blockKindOf, innerEntries, type StatementContext } from "./question.ts";
+import type { Scope } from "./scope.ts";
+import { blockKindOf, innerEntries } from "./surroundings.ts";
 
 export function reportUnknown(report: BindReport, written: ast.Entry, scope: Scope): void {
   const { text, span } = written.name;
@@ -120,9 +119,10 @@ export function reportBlock(
   report: BindReport,
   owner: string,
   { span, entries: [written] }: ast.Block,
-  surroundings: StatementContext,
+  { surroundings, adviser }: Pick<Scope, "surroundings" | "adviser">,
 ): void {
-  const advice = written && translate({ ...surroundings, word: written.name.text, written });
+  const advice =
+    written && adviser?.translate({ ...surroundings, word: written.name.text, written });
   report("unknown-statement", "block", { at: span, params: { owner }, ...advice });
 }
 
@@ -153,14 +153,14 @@ export function intendedName(text: string, { owner }: Scope): string {
 /** Returns the advice for a name from another tool, such as Compose's `depends_on`. */
 function adviseOnForeignName(
   written: ast.Entry,
-  { surroundings }: Scope,
+  { surroundings, adviser }: Scope,
   mayGuess: boolean,
 ): Advice | undefined {
   const word = written.name.text;
   if (webUiName.test(word)) return { help: webUiHint(surroundings.client) };
-  const advice = translate({ ...surroundings, word, written });
-  const near = advice === undefined && mayGuess ? nearestWord(word) : undefined;
-  return near === undefined ? advice : translate({ ...surroundings, word: near, written });
+  const advice = adviser?.translate({ ...surroundings, word, written });
+  const near = advice === undefined && mayGuess ? adviser?.nearestWord(word) : undefined;
+  return near === undefined ? advice : adviser?.translate({ ...surroundings, word: near, written });
 }
 
 function before({ source, start }: Span): Span {

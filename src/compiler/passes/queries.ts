@@ -2,7 +2,7 @@
 
 import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
-import { findKey, isReadBy, normalizeKey } from "../../catalog/configuration.ts";
+import { findKey, isReadBy, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { valuesByKey } from "../../catalog/data-names.ts";
 import { releaseOf } from "../../catalog/images.ts";
 import type { RoleName } from "../../catalog/lines.ts";
@@ -153,3 +153,17 @@ export const readSettings = once(
       return known === undefined || isReadBy(milvusVersion, known);
     }),
 );
+
+/** Where a key is set: in a written variable, or else in `config`. */
+export function keyPath({ deployment, origins }: Resolved, key: string): IrPath {
+  const variables = milvusComponents(deployment).flatMap(({ name, variables }) =>
+    variables
+      .filter((one) => keyOfVariable(one.name, deployment.milvusVersion) === normalizeKey(key))
+      .map((one): IrPath => ["components", name, "variables", one.name]),
+  );
+  return variables.find((path) => origins.spanOf(path)) ?? ["configuration", key];
+}
+
+export function isSamePlace(one: Span, other: Span): boolean {
+  return one.source === other.source && one.start === other.start;
+}

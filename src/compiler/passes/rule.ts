@@ -1,6 +1,5 @@
 /** Types and helpers for defining rules. A rule bundles a check of the IR with its messages, docs and examples. */
 
-import type { OnYaml, SpanReport, ViaView } from "../../advice/yaml-rules/rule.ts";
 import type { Advice } from "../../base/diagnostics/advice.ts";
 import {
   type CodeDefinition,
@@ -17,12 +16,13 @@ import type { ReachTable } from "../../ir/reach.ts";
 import type { Deployment } from "../../ir/schema.ts";
 import { chooseTargets } from "../../ir/target-choice.ts";
 import { type FixMaker, fixAt } from "./fixes.ts";
+import type { OnYaml } from "./yaml.ts";
 
 export { message } from "../../base/diagnostics/define.ts";
 
 export type Environment = Deployment["environment"];
 
-type Messages = CodeDefinition["messages"];
+export type Messages = CodeDefinition["messages"];
 
 /** Returns the parameter `inUse`, which ends a message. It is left out for YAML without a Milvus version. */
 export function versionInUse(version: string): { readonly inUse: string } {
@@ -55,7 +55,7 @@ interface RuleDefinition<M extends Messages> extends Description<M> {
   /** The rule also runs where it is `off`, because some findings have a severity of their own. */
   readonly hasOwnSeverities?: true;
   /** How the rule applies to YAML files. */
-  readonly yaml: OnYaml<NoInfer<M>>;
+  readonly yaml: OnYaml;
 }
 
 /** Where to report: a path in the IR, or a span that is already known. */
@@ -128,7 +128,7 @@ export interface RunOptions {
   readonly targetsOf?: TargetsOf | undefined;
 }
 
-export interface Rule extends RuleDefinition<Messages> {
+export interface Rule<M extends Messages = Messages> extends RuleDefinition<M> {
   /** Whether the rule compares deployments with each other, and so needs all of them at once. */
   readonly compares: boolean;
   readonly run: (resolved: readonly Resolved[], options?: RunOptions) => readonly Finding[];
@@ -145,7 +145,7 @@ export interface Finding {
 /** Defines a rule that checks one deployment at a time. */
 export function defineRule<const M extends Messages>(
   definition: RuleDefinition<M> & { readonly check: (context: DeploymentContext<M>) => void },
-): Rule {
+): Rule<M> {
   const { check, ...rest } = definition;
   return {
     ...rest,
@@ -181,7 +181,7 @@ export function defineRule<const M extends Messages>(
 /** Defines a rule that compares deployments with each other, across all files that are checked together. */
 export function defineWorkspaceRule<const M extends Messages>(
   definition: RuleDefinition<M> & { readonly check: (context: WorkspaceContext<M>) => void },
-): Rule {
+): Rule<M> {
   const { check, ...rest } = definition;
   return {
     ...rest,
@@ -198,39 +198,6 @@ export function defineWorkspaceRule<const M extends Messages>(
         });
       return findings;
     },
-  };
-}
-
-/** A rule about a mistake that only a YAML file can have. */
-export interface FileRule extends Description {
-  readonly yaml: ViaView<Messages>;
-}
-
-export function defineFileRule<const M extends Messages>(
-  definition: Description<M> & Pick<ViaView<M>, "harm" | "isLocal" | "examples" | "check">,
-): FileRule {
-  const { harm, isLocal, examples, check, ...rest } = definition;
-  return { ...rest, yaml: { via: "view", harm, isLocal, examples, check } };
-}
-
-/** The `report` of a check that knows its spans. It adds nothing if the rule is off in this environment. */
-export function createSpanReport<M extends Messages>(
-  rule: Description<M> & { readonly harm?: Harm | undefined },
-  environment: Environment,
-  add: (diagnostic: Diagnostic) => void,
-): SpanReport<M> {
-  const usual = typeof rule.severity === "string" ? rule.severity : rule.severity[environment];
-  return (variant, place) => {
-    const severity = place.severity ?? usual;
-    if (severity === "off") return;
-    const diagnostic = diagnosticOf(rule.code, { ...rule, severity }, variant, place);
-    const { component, isSolvedByOpenShift, harm = rule.harm } = place;
-    add({
-      ...diagnostic,
-      component,
-      ...(isSolvedByOpenShift && { isSolvedByOpenShift }),
-      ...(harm && harm !== "none" && severity !== "note" && { harm }),
-    });
   };
 }
 

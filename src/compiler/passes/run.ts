@@ -1,7 +1,5 @@
 /** Runs the rules, adds diagnostics about unsupported settings, and removes all diagnostics that `allow` accepts. */
 
-import { withProductionFix } from "../../advice/rules/production-patch.ts";
-import { withUnsafeFix } from "../../advice/rules/unsafe-fixes.ts";
 import { createReport, defineCodes, message, writeFix } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import {
@@ -61,6 +59,9 @@ export interface MergedFindings {
   disproves(finding: Diagnostic): boolean;
 }
 
+/** Returns the diagnostic of a finding, after deciding which of its fixes `--unsafe-fixes` may apply. */
+export type ReviseFixes = (finding: Finding, checkAs: RulePlan["checkAs"]) => Diagnostic;
+
 export interface RulePlan {
   readonly rules: readonly Rule[];
   /** Check as if `environment` were set to this. */
@@ -75,6 +76,7 @@ export interface RulePlan {
    * here.
    */
   readonly otherCodes?: readonly string[];
+  readonly reviseFixes?: ReviseFixes | undefined;
 }
 
 /** The findings of one deployment, by environment and targets. An editor checks all clusters after each keystroke. */
@@ -87,7 +89,7 @@ const findingsOf = createCache<Map<string, readonly Finding[]>>();
 export function runRules(
   resolved: readonly Resolved[],
   earlier: readonly Diagnostic[],
-  { rules, checkAs, limits, merged, otherCodes = [], targetsOf, tableOf }: RulePlan,
+  { rules, checkAs, limits, merged, otherCodes = [], targetsOf, tableOf, reviseFixes }: RulePlan,
 ): Diagnostic[] {
   const single = rules.filter(({ compares }) => !compares);
   const comparing = rules.filter(({ compares }) => compares);
@@ -147,18 +149,11 @@ export function runRules(
     ruled.includes(finding) &&
     merged.get(finding.about)?.disproves(finding.diagnostic);
   const shown = kept.filter((finding) => !isDisproved(finding));
-  return [...earlier, ...shown.map((finding) => withPatchFix(finding, checkAs)), ...unused];
-}
-
-/** Returns the diagnostic with its cluster, and with a `warning` on the fix that `--unsafe-fixes` applies. */
-function withPatchFix({ diagnostic, about }: Finding, checkAs: RulePlan["checkAs"]): Diagnostic {
-  if (diagnostic.fixes.length === 0) return diagnostic;
-
-  const finding = withUnsafeFix(
-    { ...diagnostic, cluster: about.origins.placeOf([]) },
-    about.deployment,
-  );
-  return checkAs === "production" ? withProductionFix(finding, about) : finding;
+  return [
+    ...earlier,
+    ...shown.map((finding) => reviseFixes?.(finding, checkAs) ?? finding.diagnostic),
+    ...unused,
+  ];
 }
 
 function allowanceFor({ diagnostic, about, stopsBuild }: Finding): Allowance | undefined {

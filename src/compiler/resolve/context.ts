@@ -2,7 +2,6 @@
 
 import { describeForm } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
-import { certificateNote } from "../../advice/dictionary/placeholders.ts";
 import { dataWarnings } from "../../base/diagnostics/data-warnings.ts";
 import { createReport, type Report, writeFix } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
@@ -23,6 +22,7 @@ import { allowedFindingPath, Origins } from "../../ir/origins.ts";
 import type { Deployment, Secret } from "../../ir/schema.ts";
 import { argumentOf, type Bound, entriesOf, lacks, textArgument, wordOf } from "../bind/bound.ts";
 import { bindCodes } from "../bind/diagnostics.ts";
+import { certificateNote } from "../bind/placeholders.ts";
 import type { BoundCluster } from "../bind/program.ts";
 
 export interface DeployContext {

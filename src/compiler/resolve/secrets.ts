@@ -1,6 +1,5 @@
 /** Reads credentials and certificates, and collects the Secrets that they refer to. */
 
-import { readVariable } from "../../advice/dictionary/logins.ts";
 import type {
   Certificate,
   Credentials,
@@ -18,7 +17,7 @@ import {
   hasWord,
   textArgument,
 } from "../bind/bound.ts";
-import { literalKafkaUser } from "../bind/hints.ts";
+import { literalKafkaUser, readVariable } from "../bind/hints.ts";
 import { meansUnmanagedRoot } from "../bind/not-inherited.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
 

@@ -1,4 +1,5 @@
 /** Edits that add and replace statements. They follow the layout of the file, and leave all other text as it is. */
+
 import type { Edit } from "../../base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../base/diagnostics/fix.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
@@ -180,4 +181,11 @@ export function withoutEqualEnds(span: Span, text: string): Edit {
     span: spanOf(span.source, span.start + head, span.end - tail),
     text: text.slice(head, text.length - tail),
   };
+}
+
+/** The heads of the blocks, the outermost first, and then the setting. */
+export type StatementPath = readonly string[];
+
+export function nested(path: StatementPath): string {
+  return path.reduceRight((inner, head) => `${head} { ${inner} }`);
 }

@@ -3,11 +3,11 @@
 import { readStamp } from "../../../targets/shared/stamp.ts";
 import { type ComposeOptions, composeCommand } from "../../base/text/compose.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
+import { normalPath } from "../../base/text/posix-paths.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { fileOptions } from "../../catalog/compose-files.ts";
 import { milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { groupVariable } from "../../ir/groups.ts";
-import { normalPath } from "../../view/paths.ts";
 import { chooseProfiles } from "../../view/project/profiles.ts";
 import { reader } from "../../view/readers/compose/reader.ts";
 import { resolvedOf } from "../../view/value.ts";

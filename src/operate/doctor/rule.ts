@@ -1,8 +1,10 @@
 /** A rule about a running system. It has the description and the diagnostics of every other rule. */
+
+import { createSpanReport } from "../../advice/yaml-rules/rule.ts";
 import type { Place, WithParams } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf } from "../../base/text/source.ts";
-import { createSpanReport, type Description } from "../../compiler/passes/rule.ts";
+import type { Description } from "../../compiler/passes/rule.ts";
 import { get } from "../../view/node.ts";
 import type { Member, System } from "../cluster/system.ts";
 import { describe, logged, namesOf, type Sighting } from "./evidence/evidence.ts";

@@ -4,8 +4,8 @@
  */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
+import { isWithin, normalPath } from "../../base/text/posix-paths.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
-import { isWithin, normalPath } from "../../view/paths.ts";
 import { isStore, type Member, quoteName, type System } from "../cluster/system.ts";
 import { changesOf } from "./changes.ts";
 import { copyFolderOf } from "./evidence/copies.ts";

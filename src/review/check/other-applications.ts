@@ -9,12 +9,12 @@ import {
 import type { Fault } from "../../advice/yaml-rules/applications/faults.ts";
 import type { Client } from "../../advice/yaml-rules/applications/from-files.ts";
 import type { LintContext } from "../../advice/yaml-rules/rule.ts";
+import { createSpanReport } from "../../advice/yaml-rules/rule.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { createSpanReport } from "../../compiler/passes/rule.ts";
 import { deploysMilvus } from "../../view/find/signs.ts";
 import { readFiles } from "../../view/read.ts";
 import type { View } from "../../view/view.ts";

@@ -1,6 +1,6 @@
 /** Tells which warnings of a build concern data. `apply` never shortens those. */
 
-import { rules } from "../../advice/rules/index.ts";
+import { rulesWithYaml } from "../../advice/yaml-rules/index.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 
 /** Warnings about data whose rules are neither in the category `storage` nor marked with a harm. */
@@ -12,7 +12,7 @@ const furtherDataCodes = [
 ];
 
 export function concernsData({ code, severity, harm }: Diagnostic): boolean {
-  const rule = rules.find((candidate) => candidate.code === code);
+  const rule = rulesWithYaml.find((candidate) => candidate.code === code);
   const ofRule = rule && "harm" in rule.yaml ? rule.yaml.harm : undefined;
   const isAboutData =
     (harm ?? ofRule) === "data" || rule?.category === "storage" || furtherDataCodes.includes(code);

@@ -5,7 +5,6 @@
 
 import {
   editedReason,
-  isEdited,
   isFromSource,
   isWrittenAt,
   readStamp,
@@ -19,6 +18,7 @@ import { isNewerRelease, toolVersion } from "../../base/version.ts";
 import type { OutputFile } from "../../compiler/artifact.ts";
 import type { Resolved } from "../../ir/origins.ts";
 import type { YamlFile } from "../../view/node.ts";
+import { isEdited } from "../edited.ts";
 import { entriesOf, places } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 

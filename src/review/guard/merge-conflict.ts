@@ -3,11 +3,12 @@
  * even for unrelated edits. README.md explains which files are replaced, and what they are compared with.
  */
 
-import { editedReason, isEdited, readStamp } from "../../../targets/shared/stamp.ts";
+import { editedReason, readStamp } from "../../../targets/shared/stamp.ts";
 import { type History, openHistory } from "../../base/host/git-history.ts";
 import { GitError, type Host } from "../../base/host/host.ts";
 import { hasConflict, isResolutionOf, sideOfConflict } from "../../base/text/conflicts.ts";
 import { pathWord } from "../../base/text/shell.ts";
+import { isEdited } from "../edited.ts";
 import { folderText } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import { realFolder } from "./destinations.ts";

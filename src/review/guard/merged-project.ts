@@ -4,7 +4,7 @@
  */
 
 import { rules } from "../../advice/rules/index.ts";
-import { fileRules } from "../../advice/yaml-rules/file-rules.ts";
+import { fileRules } from "../../advice/yaml-rules/index.ts";
 import { isEmitted } from "../../advice/yaml-rules/view-queries.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";

@@ -2,10 +2,9 @@
 
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { nameCaveat } from "../../catalog/compose-files.ts";
+import { envFileOf, nameCaveat } from "../../catalog/compose-files.ts";
 import { settingsNamed } from "../../ir/target-settings.ts";
 import { textAt } from "../../view/node.ts";
-import { envFileOf } from "../../view/project/env-files.ts";
 import { currentText } from "../../view/value.ts";
 import { includeCodes } from "../changes/diagnostics.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";

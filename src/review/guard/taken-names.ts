@@ -1,9 +1,9 @@
 /** Warns if a program gives a service, on a network that it shares, the name of another project's service. */
 
 import { ambiguousHost, describeClash } from "../../advice/yaml-rules/addresses/ambiguous-host.ts";
+import { createSpanReport } from "../../advice/yaml-rules/rule.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { joinsOf } from "../../compiler/passes/networks/joins.ts";
-import { createSpanReport } from "../../compiler/passes/rule.ts";
 import { findNameClashes } from "../../view/shared-names.ts";
 import { currentText } from "../../view/value.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";

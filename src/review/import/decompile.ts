@@ -3,6 +3,7 @@
  * where the view differs from that outline, which keeps the program short without repeating the catalog here.
  */
 
+import * as adviser from "../../advice/adviser.ts";
 import { compareText } from "../../base/text/lists.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../catalog/milvus/groups.ts";
@@ -161,6 +162,7 @@ export function resolveCached(source: SourceFile, view: View): Resolution {
 function resolveAlone(source: SourceFile, knownCodes: readonly string[]): Resolution {
   const load = () => ({ problem: "missing", text: "" }) as const;
   return resolve([source], {
+    adviser,
     load,
     knownCodes: [...knownCodes, "invalid-version", "unclaimed-attu"],
   });

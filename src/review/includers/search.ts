@@ -5,8 +5,8 @@
 
 import { readStamp } from "../../../targets/shared/stamp.ts";
 import { once } from "../../base/text/once.ts";
+import { normalPath } from "../../base/text/posix-paths.ts";
 import type { Load } from "../../base/text/source.ts";
-import { normalPath } from "../../view/paths.ts";
 import type { Reader, View } from "../../view/view.ts";
 import { listMainFilesAbove } from "./candidates.ts";
 

@@ -1,14 +1,14 @@
 /** Checks one deployment: view → findings of the file rules and of the rules for programs. */
 
-import { rules } from "../../advice/rules/index.ts";
 import { withoutDeadOpenings } from "../../advice/yaml-rules/addresses/wrong-port.ts";
-import { fileRules } from "../../advice/yaml-rules/file-rules.ts";
+import { fileRules, rulesWithYaml } from "../../advice/yaml-rules/index.ts";
 import { invalidField, unknownField } from "../../advice/yaml-rules/keys/index.ts";
+import { createSpanReport } from "../../advice/yaml-rules/rule.ts";
 import { createCollector, type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { textOfSpan } from "../../base/text/source.ts";
 import { roleNames } from "../../catalog/products.ts";
-import { createSpanReport, type Environment } from "../../compiler/passes/rule.ts";
+import type { Environment } from "../../compiler/passes/rule.ts";
 import { pasteHelp } from "../../view/diagnostics.ts";
 import { deploysMilvus, isForOperator } from "../../view/find/signs.ts";
 import type { YamlFile, YamlNode } from "../../view/node.ts";
@@ -23,7 +23,7 @@ import { noteOf, type UnreadPart, unreadOf } from "./unread.ts";
 export const mostClusters = 10;
 
 /** The rules that read a view, each with its help and harm for YAML files. */
-const viewChecks = [...rules, ...fileRules].flatMap((rule) => {
+const viewChecks = [...rulesWithYaml, ...fileRules].flatMap((rule) => {
   const { yaml } = rule;
   if (yaml.via === "never" || yaml.check === undefined) return [];
 

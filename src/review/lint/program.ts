@@ -1,8 +1,8 @@
 /** Runs the rules for programs on a view: decompiles it, checks the program, and moves the findings to the YAML. */
 
 import { rules } from "../../advice/rules/index.ts";
-import { fileRules } from "../../advice/yaml-rules/file-rules.ts";
-import type { LintContext, ViaProgram, Wording } from "../../advice/yaml-rules/rule.ts";
+import { fileRules, rulesWithYaml } from "../../advice/yaml-rules/index.ts";
+import type { LintContext, ViaProgram } from "../../advice/yaml-rules/rule.ts";
 import { isCopiedKey, likelyVersion } from "../../advice/yaml-rules/view-queries.ts";
 import { withDataWarning } from "../../base/diagnostics/data-warnings.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
@@ -12,6 +12,7 @@ import { environmentName } from "../../catalog/configuration.ts";
 import { roleNames } from "../../catalog/products.ts";
 import { lineName, lineOf, stableVersion } from "../../catalog/version.ts";
 import { check } from "../../compiler/compile.ts";
+import type { Wording } from "../../compiler/passes/yaml.ts";
 import { listPrereleases } from "../../view/cluster/cluster.ts";
 import { known, resolvedOf, type Value } from "../../view/value.ts";
 import { settingOf, type Unread, type View } from "../../view/view.ts";
@@ -22,7 +23,9 @@ import { ledBy, unrepresented, withoutDefaults, withValuesAsVariables } from "./
 type Translation = Omit<ViaProgram<never>, "via" | "check" | "examples">;
 
 const translations = new Map<string, Translation>([
-  ...rules.flatMap(({ code, yaml }) => (yaml.via === "program" ? [[code, yaml] as const] : [])),
+  ...rulesWithYaml.flatMap(({ code, yaml }) =>
+    yaml.via === "program" ? [[code, yaml] as const] : [],
+  ),
   // No rule reports this code: the keys of `config` are checked when the program is resolved.
   [
     "invalid-config",
@@ -38,7 +41,7 @@ const translations = new Map<string, Translation>([
 
 /** Whether a finding holds whatever the other values are. */
 export function isLocal({ code }: Diagnostic): boolean {
-  const { yaml } = [...rules, ...fileRules].find((one) => one.code === code) ?? {};
+  const { yaml } = [...rulesWithYaml, ...fileRules].find((one) => one.code === code) ?? {};
   return (yaml?.via === "view" ? yaml : translations.get(code))?.isLocal === true;
 }
 

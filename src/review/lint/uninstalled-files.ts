@@ -1,12 +1,12 @@
 /** Finds the files next to generated Helm values that a hand-written release leaves out. */
 
+import { normalPath } from "../../base/text/posix-paths.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { startScriptFile } from "../../ir/start-script.ts";
 import { fileBeside, waysToTop } from "../../view/find/charts.ts";
 import type { Installation } from "../../view/kubernetes/embedded.ts";
 import { bodyOf } from "../../view/kubernetes/tool-object.ts";
 import { itemsAt, textAt, type YamlFile, type YamlNode } from "../../view/node.ts";
-import { normalPath } from "../../view/paths.ts";
 import { loadYaml } from "../../view/yaml.ts";
 
 interface Companion {

@@ -2,9 +2,10 @@
  * Rare settings that decide where a deployed store finds its data. They become names of the store, so changing or
  * dropping one moves the data.
  */
+
+import { isWithin } from "../../base/text/posix-paths.ts";
 import { isChartKafkaScript } from "../../catalog/stores/long-stop.ts";
 import { flagAt, leavesOf, spanOfNode, textAt, type YamlNode } from "../node.ts";
-import { isWithin } from "../paths.ts";
 import { known, type Value } from "../value.ts";
 import type { Disk, Workload } from "../view.ts";
 

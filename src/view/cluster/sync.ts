@@ -1,4 +1,6 @@
 /** Whether the servers of a store in YAML files sync before they answer. */
+
+import { isWithin } from "../../base/text/posix-paths.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import type { Span } from "../../base/text/source.ts";
 import {
@@ -10,7 +12,6 @@ import {
   withSiblingFolders,
 } from "../../catalog/stores/durability.ts";
 import { entriesAt, itemsAt, textAt, type YamlNode } from "../node.ts";
-import { isWithin } from "../paths.ts";
 import { currentText, known, type Value } from "../value.ts";
 import type { Store, View, Workload } from "../view.ts";
 

@@ -1,11 +1,11 @@
 /** What the files around Helm values say about them: the tool that installs them, or a parent chart. */
 
 import { createCache, once } from "../../base/text/once.ts";
+import { normalPath } from "../../base/text/posix-paths.ts";
 import type { Load, SourceFile, Span } from "../../base/text/source.ts";
 import { type Embedded, embeddedIn } from "../kubernetes/embedded.ts";
 import { entriesAt, flagAt, get, itemsAt, textAt, type YamlFile } from "../node.ts";
 import { templateMarks } from "../outline.ts";
-import { normalPath } from "../paths.ts";
 import { loadYaml } from "../yaml.ts";
 
 const releasesByFile = createCache<readonly Embedded[]>();

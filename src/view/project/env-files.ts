@@ -5,13 +5,9 @@
 
 import { appendLines } from "../../base/text/lines.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import { envFileOf } from "../../catalog/compose-files.ts";
 import { resolvedOf } from "../value.ts";
 import { readVariables } from "./variables.ts";
-
-/** Returns the path of the `.env` that gets new values. `main` is the emitted file, and `includer` includes it. */
-export function envFileOf(main: string, includer?: string): string {
-  return (includer ?? main).replace(/[^\\/]*$/, ".env");
-}
 
 /** Returns each `.env` that exists and gives variables to the emitted file. The last one wins. */
 export function readEnvFiles(

@@ -1,7 +1,9 @@
 /** The words of Kubernetes, the chart and the operator get an answer that compiles. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { podSettings } from "../../../grammar/pod-fields.ts";
+import * as adviser from "../../../src/advice/adviser.ts";
 import { terms } from "../../../src/advice/dictionary/index.ts";
 import { chartKeys, operatorKeys } from "../../../src/advice/dictionary/unmodelled.ts";
 import { chartNamed } from "../../../src/catalog/charts/index.ts";
@@ -13,7 +15,7 @@ import { compileProgram } from "../../generator/compiled.ts";
 
 function errorsIn(body, mode = "distributed") {
   const { value, diagnostics } = parse({ name: "a.mvs", text: `cluster a ${mode} < ${body} >` });
-  return [...diagnostics, ...bind(value.clusters[0]).diagnostics];
+  return [...diagnostics, ...bind(value.clusters[0], adviser).diagnostics];
 }
 
 const answerTo = (body, mode = undefined) =>

@@ -2,10 +2,10 @@
  * Advice is safe. From each rule's wrong example to its right one, and for each fix: the edit adds no finding as severe
  * as the first, and if `diff` ranks it as data at risk, the help says so.
  */
+
 import { describe, expect, test } from "vitest";
-import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules, rulesWithYaml as rules } from "../../../src/advice/yaml-rules/index.ts";
 import { hasRelease } from "../../../src/catalog/stores/store-releases.ts";
 import { check, diff } from "../../../src/index.ts";
 import { applyFix } from "../../support/fixes.ts";

@@ -2,8 +2,9 @@
  * A rule says the same of a program and of its output. Each example is emitted, even if it has errors, and the files are
  * checked as if somebody had written them by hand.
  */
+
 import { expect, test } from "vitest";
-import { rules } from "../../../src/advice/rules/index.ts";
+import { rulesWithYaml as rules } from "../../../src/advice/yaml-rules/index.ts";
 import { check } from "../../../src/index.ts";
 import { compile, loadTargets } from "../../../src/review/programs.ts";
 import { targetEntries } from "../../../src/review/targets.ts";

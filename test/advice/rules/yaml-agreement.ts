@@ -1,6 +1,7 @@
 /** YAML examples on which `check` must agree with `diff`, `import` and its own check of programs. */
-import { twoStandalones } from "../../../src/advice/rules/storage/shared-place.ts";
+
 import { resource, values } from "../../../src/advice/rules/yaml-examples.ts";
+import { twoStandalones } from "../../../src/advice/yaml-rules/storage/shared-place.ts";
 
 const withLocalLog = (tag, more = "", ...lines) =>
   resource(

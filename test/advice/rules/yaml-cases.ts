@@ -1,5 +1,5 @@
 /** Further YAML examples of rules, by code. Their form is that of src/advice/rules/yaml-examples.ts. */
-import { twoStandalones } from "../../../src/advice/rules/storage/shared-place.ts";
+
 import {
   manifests,
   object,
@@ -8,6 +8,7 @@ import {
   values,
   yamlOf,
 } from "../../../src/advice/rules/yaml-examples.ts";
+import { twoStandalones } from "../../../src/advice/yaml-rules/storage/shared-place.ts";
 
 const app = (...lines) => ({ app: ["image: example/app:1", ...lines] });
 

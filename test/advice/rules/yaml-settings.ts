@@ -1,5 +1,5 @@
 /** YAML examples of what an installer, a pod or a replaced file makes of Milvus' settings. */
-import { twoStandalones } from "../../../src/advice/rules/storage/shared-place.ts";
+
 import {
   manifests,
   object,
@@ -7,6 +7,7 @@ import {
   userYaml,
   values,
 } from "../../../src/advice/rules/yaml-examples.ts";
+import { twoStandalones } from "../../../src/advice/yaml-rules/storage/shared-place.ts";
 
 const mounted = (name, text, version = "v2.5.27") =>
   manifests(

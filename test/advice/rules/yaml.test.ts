@@ -2,12 +2,12 @@
  * Every rule that applies to YAML files finds its wrong examples, and not its right ones. rendered/yaml.txt has the
  * findings. `UPDATE=1` overwrites it: read the changes as a user would.
  */
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules, rulesWithYaml as rules } from "../../../src/advice/yaml-rules/index.ts";
 import { renderDiagnostic } from "../../../src/base/diagnostics/render/pretty.ts";
 import { check } from "../../../src/index.ts";
 

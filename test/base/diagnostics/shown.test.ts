@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { rules } from "../../../src/advice/rules/index.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules } from "../../../src/advice/yaml-rules/index.ts";
 import type { Message } from "../../../src/base/diagnostics/define.ts";
 import { bindCodes } from "../../../src/compiler/bind/diagnostics.ts";
 import { ruleCodes } from "../../../src/compiler/passes/run.ts";

@@ -1,9 +1,10 @@
 /** The files that are judged. `MILVUSC_COUNT` and `SEED` choose how many mutations, and which. */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules } from "../../../src/advice/yaml-rules/index.ts";
 import { right, wrong } from "../../advice/rules/yaml-cases.ts";
 import { runs } from "../../generator/runs.ts";
 import { findingsOf, saysRefused } from "./compare.ts";

@@ -1,8 +1,8 @@
 /** Findings call a service what the file calls it, also those that come from the decompiled program. */
+
 import { expect, test } from "vitest";
-import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules, rulesWithYaml as rules } from "../../../src/advice/yaml-rules/index.ts";
 import { check, importDeployment } from "../../../src/index.ts";
 import { wrong } from "../../advice/rules/yaml-cases.ts";
 

@@ -1,8 +1,9 @@
 /** What the rules for programs see of a YAML file: every service, and none of our defaults. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { rules } from "../../../src/advice/rules/index.ts";
 import { values, yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
+import { rulesWithYaml as rules } from "../../../src/advice/yaml-rules/index.ts";
 import { lineName, stableVersion } from "../../../src/catalog/version.ts";
 import { check } from "../../../src/index.ts";
 import { decompile } from "../../../src/review/import/decompile.ts";

@@ -1,8 +1,8 @@
 /** The scenarios of other tests, each reduced to its inputs and to a verdict: codes, ranks and exit codes. */
+
 import { readFileSync } from "node:fs";
-import { rules } from "../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../src/advice/rules/yaml-examples.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules, rulesWithYaml as rules } from "../../../src/advice/yaml-rules/index.ts";
 import { starter } from "../../../src/cli/starters.ts";
 import { changeKinds } from "../../../src/review/changes/compare.ts";
 import { casesOf } from "../../advice/rules/cases.ts";

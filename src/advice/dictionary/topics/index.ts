@@ -1,5 +1,5 @@
 /** All topics, by their words. */
-import { plainWord } from "../../../compiler/bind/question.ts";
+import { plainWord } from "../../../compiler/bind/surroundings.ts";
 import { accessTopics } from "./access.ts";
 import { containerTopics } from "./containers.ts";
 import { orderTopic } from "./order.ts";

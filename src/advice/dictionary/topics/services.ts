@@ -1,10 +1,10 @@
 /** The words for what stands beside Milvus: existing stores, monitors, the web UI and backups. */
 import { isUndeployable, roleNames } from "../../../catalog/products.ts";
+import { zeroReplicas } from "../../../compiler/bind/hints.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Answer } from "../advice.ts";
 import { asValue } from "../term.ts";
 import { answerPorts } from "./access.ts";
-import { zeroReplicas } from "./sizes.ts";
 import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
 
 const externalWords = "external existing managed endpoints address url host brokers bucket region";

@@ -1,5 +1,7 @@
 /** The words for replicas, CPU, memory and disks. */
+
 import { roleNames } from "../../../catalog/products.ts";
+import { zeroReplicas } from "../../../compiler/bind/hints.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Answer } from "../advice.ts";
 import { type Clause, isStore, shapes, type Topic } from "./topic.ts";
@@ -105,9 +107,6 @@ function answerCount({ word, values, block, client, ...clause }: Clause): Answer
 const oneStandalone =
   "A standalone cluster runs one Milvus process. For more, change `standalone` to `distributed` after the " +
   "cluster's name, and give each role its count, as in `querynode x3`.";
-
-export const zeroReplicas =
-  "The minimum is 1, because Milvus needs all of its components. To stop a cluster, see `milvusc explain stopping`.";
 
 function writeCount(component: string, count: string): readonly string[] {
   return [isStore(component) ? `storage ${component}(${count})` : `${component} x${count}`];

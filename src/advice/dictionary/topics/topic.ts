@@ -1,8 +1,10 @@
 /** A topic is a row of the dictionary that reads its values by their shape, in any order: `port 19531 on 127.0.0.1`. */
+
 import { statements } from "../../../../grammar/vocabulary.ts";
 import { componentNames, roleNames } from "../../../catalog/products.ts";
+import { offWord } from "../../../compiler/bind/hints.ts";
+import type { StatementPath } from "../../../compiler/syntax/edit.ts";
 import type { Answer } from "../advice.ts";
-import type { StatementPath } from "../term.ts";
 
 /** A known word with its values, and what it is about. */
 export interface Clause {
@@ -37,7 +39,7 @@ export const shapes = {
   port: /^(?:(localhost|\d+(?:\.\d+){3}):)?(\d{2,5})(?::(\d+))?(?:\/tcp)?$/,
   version: /^v?\d+\.\d+(?:\.\d+)?$|^RELEASE\.|^latest$/,
   variable: /^[A-Z][A-Z0-9_]+$/,
-  off: /^(?:off|false|no|none|disabled?)$/,
+  off: offWord,
 } as const;
 
 export const monitorTools: readonly string[] = ["prometheus", "grafana", "alertmanager"];

@@ -1,13 +1,8 @@
 /** Looks up the values of an invalid statement: `storage etcd embedded`, `allow from namespace app`. */
 
-import {
-  blockKindOf,
-  headText,
-  plainWord,
-  type Question,
-  targetOf,
-} from "../../../compiler/bind/question.ts";
+import { blockKindOf, plainWord, type Question } from "../../../compiler/bind/surroundings.ts";
 import type { Answer } from "../advice.ts";
+import { headText, targetOf } from "../question.ts";
 import { pathFor } from "../term.ts";
 import { accessRows } from "./access.ts";
 import { clusterRows } from "./cluster.ts";

@@ -1,30 +1,16 @@
 import { once } from "../../../base/text/once.ts";
-import type { Span } from "../../../base/text/source.ts";
-import { keyOfVariable, normalizeKey } from "../../../catalog/configuration.ts";
 import { valuesByKey } from "../../../catalog/data-names.ts";
 import { ranges, relations } from "../../../catalog/keys/checks.ts";
 import { type KeyValues, keyValues } from "../../../catalog/keys/values.ts";
 import { isPublicSetting } from "../../../catalog/public-values.ts";
-import { milvusComponents } from "../../../compiler/passes/queries.ts";
+import { keyPath } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import type { IrPath, Resolved } from "../../../ir/origins.ts";
 import type { Deployment } from "../../../ir/schema.ts";
-import type { View } from "../../../view/view.ts";
 
 export const keyValuesOf = once(
   (deployment: Deployment): KeyValues =>
     keyValues(deployment.milvusVersion, valuesByKey(deployment)),
 );
-
-/** Where a key is set: in a written variable, or else in `config`. */
-export function keyPath({ deployment, origins }: Resolved, key: string): IrPath {
-  const variables = milvusComponents(deployment).flatMap(({ name, variables }) =>
-    variables
-      .filter((one) => keyOfVariable(one.name, deployment.milvusVersion) === normalizeKey(key))
-      .map((one): IrPath => ["components", name, "variables", one.name]),
-  );
-  return variables.find((path) => origins.spanOf(path)) ?? ["configuration", key];
-}
 
 /** Milvus replaces most such values, and `config-value-out-of-range` reports them. */
 function isOutOfRange(key: string, value: number): boolean {
@@ -68,25 +54,5 @@ export const conflictingConfigKeys = defineRule({
       });
     }
   },
-  yaml: {
-    via: "program",
-    needs: ["version", "settings"],
-    isTolerated: true,
-    unless: ({ primary }, view) => isTimeTickSwitch(primary, view) && isCdcTarget(view),
-    examples: {
-      wrong: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 50" },
-      right: { standalone: "QUERY_NODE_MAX_DISK_USAGE_PERCENTAGE: 85" },
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
-
-function isTimeTickSwitch({ source, start }: Span, view: View): boolean {
-  const { at, value } = view.settings.get(normalizeKey("common.ttMsgEnabled")) ?? {};
-  return [at, value?.at].some((span) => span?.source === source && span.start === start);
-}
-
-/** Only the files' names and words can tell that Milvus-CDC writes to this cluster. */
-function isCdcTarget({ files }: View): boolean {
-  const sign = /(?<![a-z])(?:cdc|downstream|standby|secondary|target)(?![a-z])/i;
-  return files.some(({ source }) => sign.test(source.name) || /\bcdc\b/i.test(source.text));
-}

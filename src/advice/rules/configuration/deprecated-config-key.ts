@@ -4,8 +4,6 @@ import { hidesOldName, newNameOf, yieldsToOldName } from "../../../catalog/keys/
 import { hasFeature, lineOf } from "../../../catalog/version.ts";
 import { remove, rename, safeIfPinned } from "../../../compiler/passes/fixes.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { isCopiedKey } from "../../yaml-rules/view-queries.ts";
-import { userYaml, values } from "../yaml-examples.ts";
 
 export const deprecatedConfigKey = defineRule({
   code: "deprecated-config-key",
@@ -60,17 +58,5 @@ export const deprecatedConfigKey = defineRule({
       else report("old", { ...found, fixes: [rename(current, safeIfPinned(deployment, written))] });
     }
   },
-  yaml: {
-    via: "program",
-    isLocal: true,
-    needs: ["version"],
-    unless: isCopiedKey,
-    examples: {
-      wrong: values("image: { all: { tag: v2.5.27 } }", userYaml("common: { topKLimit: 8192 }")),
-      right: values(
-        "image: { all: { tag: v2.5.27 } }",
-        userYaml("quotaAndLimits: { limits: { topK: 8192 } }"),
-      ),
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -4,10 +4,8 @@ import { plainText } from "../../../catalog/variables.ts";
 import { atVariable } from "../../../compiler/passes/fixes.ts";
 import { literalOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { programOf } from "../../../view/cluster/commands.ts";
-import { resolvedOf } from "../../../view/value.ts";
 
-const timingAdvice = {
+export const timingAdvice = {
   why: "etcd checks both values at startup, and will exit.",
   help:
     "Give both values in milliseconds, without a unit. ETCD_ELECTION_TIMEOUT must be at least 5 times " +
@@ -61,46 +59,11 @@ export const etcdFlagConflict = defineRule({
         });
     }
   },
-  yaml: {
-    via: "view",
-    harm: "start",
-    help: "Remove either the variable or the flag.",
-    examples: {
-      wrong: { etcd: "ETCD_DATA_DIR: /etcd" },
-      right: {},
-    },
-    check({ servers, report }) {
-      for (const { product, command, variables, component, name } of servers) {
-        if (product !== "etcd") continue;
-        for (const word of programOf(command).script ? [] : programOf(command).words) {
-          const flag = /^--?[a-z][^=]*/.exec(word.text)?.[0];
-          const variable = variableOfFlag(flag ?? "");
-          const set = flag && variables.get(variable);
-          // The shell may leave the variable unset. An empty one stops etcd like any other.
-          if (!set || resolvedOf(set.value) === undefined) continue;
-          report("repeated", { at: set.at, component, params: { variable, flag, name } });
-        }
-
-        // `invalid-command` reports a value that is no number.
-        const line = programOf(command)
-          .words.map(({ text }) => text)
-          .join(" ");
-        const flags = [...line.matchAll(/(--[a-z-]+)[= ](\d+)(?!\S)/g)];
-        const [heartbeat, election] = Object.keys(etcdTiming).map(
-          (key) =>
-            resolvedOf(variables.get(key)?.value)?.match(/^\d+$/)?.[0] ??
-            flags.find(([, flag]) => variableOfFlag(String(flag)) === key)?.[2],
-        );
-        const [at] = Object.keys(etcdTiming).flatMap((key) => variables.get(key)?.at ?? []);
-        if (at && heartbeat && election && !isValidTiming(heartbeat, election))
-          report("timing", { at, component, params: { heartbeat, election }, ...timingAdvice });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** etcd-io/etcd server/embed/config.go, Validate. */
-function isValidTiming(heartbeat: string, election: string): boolean {
+export function isValidTiming(heartbeat: string, election: string): boolean {
   const areNumbers = [heartbeat, election].every((text) => /^[1-9]\d*$/.test(text));
   return areNumbers && Number(election) >= 5 * Number(heartbeat) && Number(election) <= 50_000;
 }

@@ -7,12 +7,6 @@ import {
 import { atKey } from "../../../compiler/passes/fixes.ts";
 import { dependencyOf, valueOfKey } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { resolvedOf } from "../../../view/value.ts";
-import { storeOf } from "../../../view/view.ts";
-
-const exampleValues = (version: string): string =>
-  `image: { all: { tag: v${version} } }\npulsarv3: { enabled: false }\n` +
-  "externalPulsar: { enabled: true, host: pulsar.example.com, tenant: search }\n";
 
 export const ignoredPulsarTenant = defineRule({
   code: "ignored-pulsar-tenant",
@@ -44,18 +38,5 @@ export const ignoredPulsarTenant = defineRule({
       if ((valueOfKey(deployment, key) ?? used) !== used)
         report("ignored", { ...atKey(key), fixes: [], params: { version, key, used } });
   },
-  yaml: {
-    via: "view",
-    examples: { wrong: exampleValues("2.6.8"), right: exampleValues("2.6.27") },
-    check({ view, report }) {
-      const version = resolvedOf(view.milvus);
-      if (version === undefined || !ignoresPulsarTenant(version)) return;
-
-      for (const [key, used] of Object.entries(ignoredPulsarKeys)) {
-        const value = storeOf(view, "queue")?.names[key];
-        if (value?.at !== undefined && (resolvedOf(value) ?? used) !== used)
-          report("ignored", { at: value.at, params: { version, key, used } });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

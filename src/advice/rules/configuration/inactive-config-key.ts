@@ -4,8 +4,6 @@ import { findKey, isReadBy } from "../../../catalog/configuration.ts";
 import { edit, prefixed, write } from "../../../compiler/passes/fixes.ts";
 import { readSettings, valueOfKey } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { isCopiedKey } from "../../yaml-rules/view-queries.ts";
-import { userYaml, values } from "../yaml-examples.ts";
 
 interface Switch {
   /** Keys that only have an effect while the switch is on. Each expression matches the whole key. */
@@ -85,14 +83,5 @@ export const inactiveConfigKey = defineRule({
         });
     }
   },
-  yaml: {
-    via: "program",
-    needs: ["version", "settings"],
-    unless: isCopiedKey,
-    help: "Turn the feature on, or remove the key.",
-    examples: {
-      wrong: values(userYaml("quotaAndLimits: { dml: { insertRate: { max: 8 } } }")),
-      right: values(userYaml("quotaAndLimits: { dml: { enabled: true, insertRate: { max: 8 } } }")),
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -2,10 +2,10 @@ import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { absolutePath } from "../../../catalog/keys/needs.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { atVariable } from "../../../compiler/passes/fixes.ts";
-import { literalOf } from "../../../compiler/passes/queries.ts";
+import { keyPath, literalOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { Component } from "../../../ir/schema.ts";
-import { keyPath, keyValuesOf } from "./conflicting-config-keys.ts";
+import { keyValuesOf } from "./conflicting-config-keys.ts";
 
 /** The key with the folder of each store that runs inside a standalone. */
 const folderKeys: Readonly<Record<string, string>> = {

@@ -1,15 +1,10 @@
-import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { keyOfVariable, normalizeKey } from "../../../catalog/configuration.ts";
-import { choosesDataPlace } from "../../../catalog/data-names.ts";
 import { plainText } from "../../../catalog/variables.ts";
 import { remove } from "../../../compiler/passes/fixes.ts";
 import { literalOf, milvusComponents, readSettings } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { IrPath, Origins } from "../../../ir/origins.ts";
 import type { Deployment, Template } from "../../../ir/schema.ts";
-import { get } from "../../../view/node.ts";
-import { settingOf } from "../../../view/view.ts";
-import { resource } from "../yaml-examples.ts";
 
 export const shadowedConfigKey = defineRule({
   code: "shadowed-config-key",
@@ -65,58 +60,7 @@ export const shadowedConfigKey = defineRule({
         else report("other", { ...place, params: { ...params, value: shown(value), found } });
       }
   },
-  yaml: {
-    via: "view",
-    examples: {
-      wrong: resource(
-        "components: { image: milvusdb/milvus:v2.6.27 }",
-        "config: { minio: { address: s3.example.com } }",
-      ),
-      right: resource(
-        "components: { image: milvusdb/milvus:v2.6.27 }",
-        "dependencies: { storage: { external: true, endpoint: s3.example.com, secretRef: s3-login } }",
-      ),
-    },
-    check({ view, roles, report }) {
-      const config = view.target === "operator" ? get(view.root, "spec", "config") : undefined;
-      for (const key of view.target === "operator" ? setByOperator : []) {
-        const node = get(config, ...key.split("."));
-        const value = settingOf(view, key);
-        if (
-          node?.keyAt &&
-          value &&
-          !value.text.includes(String(node.value)) &&
-          !settingOf(view, "minio.address")?.text.endsWith(`:${node.value}`)
-        )
-          report("replaced", {
-            at: node.keyAt,
-            params: { key },
-            severity: "warning",
-            why: "The operator sets this key itself.",
-            help: "Configure the data store and its credentials in `spec.dependencies` instead.",
-            dataWarning: dataWarnings.takesEffect,
-          });
-      }
-      for (const role of roles.slice(0, 1)) {
-        for (const winner of view.roleSettings?.get(role.name)?.values() ?? []) {
-          if (winner.from !== "variable" || winner.value.kind !== "known") continue;
-          if (winner.at === undefined || winner.overrides?.at === undefined) continue;
-          const { key, value, at } = winner.overrides;
-          // An address may have its port in the variable, and in a key of its own in the file.
-          if (winner.value.text.includes(value.text)) continue;
-          report("hidden", {
-            at,
-            component: role.component,
-            params: { key, variable: "an environment variable", component: role.name },
-            see: [{ span: winner.at, message: "set here" }],
-            severity: "warning",
-            why: "The environment variable takes precedence, so the value in the file is ignored.",
-            dataWarning: choosesDataPlace(winner.key) ? dataWarnings.takesEffect : undefined,
-          });
-        }
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** The path of the statement that determines a key, such as `external etcd` for `etcd.rootPath`. */
@@ -169,13 +113,3 @@ export function isShadowed(deployment: Deployment, key: string, value: string): 
     variables.some((one) => isKey(one.name) && plainText(one.value) !== value),
   );
 }
-
-/** zilliztech/milvus-operator pkg/controllers/configmaps.go. */
-const setByOperator = [
-  "etcd.endpoints",
-  "minio.address",
-  "minio.port",
-  "pulsar.address",
-  "kafka.brokerList",
-  "mq.type",
-];

@@ -4,12 +4,9 @@ import { atVariable } from "../../../compiler/passes/fixes.ts";
 import { variableOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
-import { currentText } from "../../../view/value.ts";
-import { sharesLoopback } from "../../yaml-rules/view-queries.ts";
-import { kafkaWithDisk } from "../yaml-examples.ts";
 
 /** The host of a listener such as `PLAINTEXT://localhost:9092`, if it is the broker's own. */
-function ownHostIn(listener: string): readonly string[] {
+export function ownHostIn(listener: string): readonly string[] {
   return [listener.replace(/^.*\/\/|:\d*$/g, "")].filter(isOwnHost);
 }
 
@@ -44,42 +41,5 @@ export const unreachableBrokerAddress = defineRule({
         });
       }
   },
-  yaml: {
-    via: "view",
-    harm: "start",
-    help: "Set the advertised address to the host name that Milvus connects to.",
-    examples: {
-      wrong: {
-        kafka: [...kafkaWithDisk, "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092"],
-        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
-      },
-      right: {
-        kafka: [...kafkaWithDisk, "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092"],
-        standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
-      },
-    },
-    check({ servers, roles: [role], report }) {
-      if (role === undefined || sharesLoopback(role)) return;
-      for (const { name: component, product = "", variables } of servers)
-        for (const name of productOf(product)?.variables?.advertised ?? []) {
-          // Bitnami's image has its own prefix.
-          const variable =
-            variables.get(name) ?? variables.get(name.replace("KAFKA_", "KAFKA_CFG_"));
-          const listeners = currentText(variable?.value).split(",");
-          const [address, ...others] = listeners.flatMap(ownHostIn);
-          if (
-            variable === undefined ||
-            address === undefined ||
-            others.length + 1 < listeners.length
-          )
-            continue;
-          report("loopback", {
-            at: variable.at,
-            component: product,
-            params: { component, address },
-            severity: "warning",
-          });
-        }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,9 +1,7 @@
 /** Which variables Milvus, its stores and Attu do not read, in programs and in YAML files alike. */
 
-import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { suggest } from "../../../base/diagnostics/suggest.ts";
-import { environmentName, findKey, keyOfVariable } from "../../../catalog/configuration.ts";
-import { choosesDataPlace } from "../../../catalog/data-names.ts";
+import { findKey, keyOfVariable } from "../../../catalog/configuration.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { isReleaseAtLeast, releaseOf } from "../../../catalog/images.ts";
 import {
@@ -84,14 +82,6 @@ function keyOf(name: string, version: string | undefined): string | undefined {
     if (found !== undefined && !found.key.unread) return found.key.name;
   }
   return undefined;
-}
-
-/** The help for a variable of Milvus that stands for another key. */
-export function renaming(meant: string): Pick<IgnoredVariable, "help" | "dataWarning"> {
-  return {
-    help: `Rename it to ${environmentName(meant)}, or remove it.`,
-    dataWarning: choosesDataPlace(meant) ? dataWarnings.takesEffect : undefined,
-  };
 }
 
 export interface IgnoredVariable {

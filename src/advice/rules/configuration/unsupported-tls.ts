@@ -2,9 +2,6 @@ import { productOf } from "../../../catalog/products.ts";
 import { atKey } from "../../../compiler/passes/fixes.ts";
 import { valueOfKey } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { currentText, resolvedOf } from "../../../view/value.ts";
-import { settingOf, type Workload } from "../../../view/view.ts";
-import { isSettled, serversOf } from "../../yaml-rules/view-queries.ts";
 import { keyValuesOf } from "./conflicting-config-keys.ts";
 
 const authorityKeys: Readonly<Record<string, string>> = {
@@ -13,7 +10,7 @@ const authorityKeys: Readonly<Record<string, string>> = {
 };
 
 /** `true`, or a protocol such as `SSL` or `SASL_PLAINTEXT`. */
-const on = /^(?:true$|s)/i;
+export const on = /^(?:true$|s)/i;
 
 export const unsupportedTls = defineRule({
   code: "unsupported-tls",
@@ -47,34 +44,5 @@ export const unsupportedTls = defineRule({
         report("plain", { ...atKey(key), params: { key, value, product } });
       }
   },
-  yaml: {
-    via: "view",
-    help: "Remove this setting, or give the data store a TLS certificate.",
-    examples: {
-      wrong: { standalone: 'MINIO_USE_SSL: "true"' },
-      right: {},
-    },
-    check(context) {
-      for (const store of context.stores) {
-        const [server] = serversOf(context, store);
-        if (server === undefined || mayBeSecured(server)) continue;
-        for (const key of productOf(store.product)?.securityKeys ?? []) {
-          const value = settingOf(context.view, key);
-          if (!value?.at || !on.test(resolvedOf(value) ?? "") || !isSettled(context, key)) continue;
-          context.report("plain", {
-            at: value.at,
-            component: server.component,
-            params: { key, value: currentText(value), product: store.product },
-          });
-        }
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
-
-/** A store that speaks TLS or SASL is given certificates or settings for it. */
-function mayBeSecured({ node, variables }: Workload): boolean {
-  const text = JSON.stringify([node?.value ?? "", [...variables.keys()]]);
-  const withoutSwitches = text.replace(/"useSSL":\w+|"tls":\{"enabled":false\}/g, "");
-  return /tls|cert|ssl|sasl|https:/i.test(withoutSwitches);
-}

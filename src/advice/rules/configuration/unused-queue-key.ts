@@ -2,12 +2,11 @@ import { products } from "../../../catalog/products.ts";
 import { atKey } from "../../../compiler/passes/fixes.ts";
 import { dependencyOf, readSettings } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { storeOf } from "../../../view/view.ts";
 
 /** The names of all message queues, which are also their section names in milvus.yaml. */
-const queues = products.filter(({ kind }) => kind === "queue").map(({ name }) => name);
+export const queues = products.filter(({ kind }) => kind === "queue").map(({ name }) => name);
 /** Keys that Milvus reads with every queue (milvus-io/milvus#51095). */
-const shared = ["pulsar.maxMessageSize"];
+export const shared = ["pulsar.maxMessageSize"];
 
 export const unusedQueueKey = defineRule({
   code: "unused-queue-key",
@@ -29,30 +28,5 @@ export const unusedQueueKey = defineRule({
       report("unused", { ...atKey(key), params: { key, queue } });
     }
   },
-  yaml: {
-    via: "view",
-    examples: {
-      wrong: { standalone: "KAFKA_BROKER_LIST: kafka.internal:9092" },
-      right: {},
-    },
-    check({ view, hasSettings, report }) {
-      const queue = storeOf(view, "queue")?.product ?? "";
-      const written = [...view.settings.values()].filter(
-        ({ from }) => from === "variable" || from === "file",
-      );
-      for (const other of hasSettings ? queues.filter((name) => name !== queue) : []) {
-        const { key, at } =
-          written.find(
-            ({ key, value }) =>
-              key.startsWith(`${other}.`) && !shared.includes(key) && value.text !== "",
-          ) ?? {};
-        if (key && at)
-          report("unused", {
-            at,
-            params: { key, queue },
-            help: `Remove the key. To use ${other} in a new cluster, select it with \`mq.type\` (MQ_TYPE).`,
-          });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

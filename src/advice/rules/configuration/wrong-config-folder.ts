@@ -1,12 +1,8 @@
-import { originOf } from "../../../catalog/image-traits.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { atVariable } from "../../../compiler/passes/fixes.ts";
 import { milvusComponents, variableOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { Template } from "../../../ir/schema.ts";
-import { programOf } from "../../../view/cluster/commands.ts";
-import { variable } from "../../../view/cluster/disks.ts";
-import { mountOf, normalPath } from "../../../view/paths.ts";
-import { currentText, resolvedOf } from "../../../view/value.ts";
 
 export const wrongConfigFolder = defineRule({
   code: "wrong-config-folder",
@@ -32,37 +28,11 @@ export const wrongConfigFolder = defineRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Remove the variable, or mount a complete milvus.yaml in that folder.",
-    examples: {
-      wrong: { standalone: "MILVUSCONF: /etc/milvus" },
-      right: {},
-    },
-    check({ view, roles, report }) {
-      // The operator's start script sets the variable itself.
-      if (view.target === "operator") return;
-      for (const role of roles) {
-        const value = variable(role, "MILVUSCONF");
-        const folder = resolvedOf(value)?.replace(/\/$/, "");
-        if (!value?.at || !folder?.startsWith("/") || isUsualFolder(folder)) continue;
-        // Another image or a script may fill the folder.
-        if (originOf(currentText(role.image)) !== "milvus" || programOf(role.command).script)
-          continue;
-        if (mountOf(role.mounts, `${folder}/milvus.yaml`)) continue;
-        report("moved", {
-          at: value.at,
-          component: role.component,
-          params: { component: role.name, folder },
-          why: "No milvus.yaml is mounted there, so Milvus won't have its default settings.",
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** Milvus takes an empty variable for none, and starts in /milvus. */
-function isUsualFolder(folder: Template): boolean {
+export function isUsualFolder(folder: Template): boolean {
   if (typeof folder !== "string") return false;
   const path = normalPath(folder.startsWith("/") ? folder : `/milvus/${folder}`);
   return folder === "" || path.replace(/\/$/, "") === "/milvus/configs";

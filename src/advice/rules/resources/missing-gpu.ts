@@ -4,11 +4,10 @@ import { valuesOf } from "../../../catalog/sizing/copies.ts";
 import { indexKindOf } from "../../../catalog/sizing/indexes.ts";
 import { hasFeature } from "../../../catalog/version.ts";
 import { edit, fixAt, withSettings } from "../../../compiler/passes/fixes.ts";
-import { listed, milvusComponents } from "../../../compiler/passes/queries.ts";
+import { keyPath, listed, milvusComponents } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { type IrPath, type Resolved, workloadPath } from "../../../ir/origins.ts";
 import { workloadsOf } from "../../../ir/queries.ts";
-import { keyPath } from "../configuration/conflicting-config-keys.ts";
 import { values } from "../yaml-examples.ts";
 import { placeSetting } from "./missing-memory-limit.ts";
 

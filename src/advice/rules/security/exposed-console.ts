@@ -1,5 +1,5 @@
-import { productOf } from "../../../catalog/products.ts";
 import {
+  clientPortLabels,
   findPublished,
   loginVariantOf,
   type PublishedPort,
@@ -15,9 +15,6 @@ import {
 } from "../../../compiler/passes/rule.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import { noticeOf } from "../../../ir/queries.ts";
-import type { Workload } from "../../../view/view.ts";
-import { openingsOf, randomPortsOf } from "../../yaml-rules/view-queries.ts";
-import { attuOpeningsBeside, clientPortLabels } from "./open-client-port.ts";
 
 export const exposedConsole = defineRule({
   code: "exposed-console",
@@ -63,36 +60,7 @@ export const exposedConsole = defineRule({
       });
     }
   },
-  yaml: {
-    via: "program",
-    withoutLabels: true,
-    help:
-      "Put `127.0.0.1:` before the host port (or set `host_ip` in the long " +
-      "syntax), or remove the entry from `ports`.",
-    examples: {
-      wrong: {
-        attu: ["image: zilliz/attu:v2.6.3", "MILVUS_URL: standalone:19530", "ports: [8000:3000]"],
-      },
-      right: {
-        attu: [
-          "image: zilliz/attu:v2.6.3",
-          "MILVUS_URL: standalone:19530",
-          "ports: [127.0.0.1:8000:3000]",
-        ],
-      },
-    },
-    check(context) {
-      const isMeant = ({ product = "" }: Workload) => productOf(product)?.kind === "console";
-      for (const opening of [...openingsOf(context, isMeant), ...attuOpeningsBeside(context)])
-        context.report("service", {
-          ...opening,
-          severity: "warning",
-          help: `Set \`${opening.params.field}\` to ClusterIP, and connect with \`kubectl port-forward\`.`,
-        });
-      for (const opening of randomPortsOf(context, isMeant))
-        context.report("service", { ...opening, severity: "warning" });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** Returns the error for an Attu that everybody reaches, if the cluster file has no `authorization`. */

@@ -1,33 +1,21 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { environmentName } from "../../../catalog/configuration.ts";
-import { isTrue } from "../../../catalog/keys/values.ts";
 import type { AdvisoryId } from "../../../catalog/lines.ts";
-import { clientPort } from "../../../catalog/milvus/roles.ts";
 import { vulnerabilitiesOf } from "../../../catalog/version.ts";
 import { addStatements, fixAt, write } from "../../../compiler/passes/fixes.ts";
+import { findOpenClientPort } from "../../../compiler/passes/ports/published.ts";
 import { severityOfDefault } from "../../../compiler/passes/required-choice.ts";
 import { type DeploymentContext, defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { IrPath } from "../../../ir/origins.ts";
 import { isKubernetes } from "../../../ir/queries.ts";
 import { waysInOf } from "../../../ir/target-settings.ts";
-import { resolvedOf } from "../../../view/value.ts";
-import { settingOf, type Workload } from "../../../view/view.ts";
-import { isSettled } from "../../yaml-rules/view-queries.ts";
 import { standalone, withoutLogin } from "../examples.ts";
-import {
-  doorsIn,
-  findOpenClientPort,
-  findOverriddenWayIn,
-  openClientPorts,
-} from "./open-client-port.ts";
-
-const switchKey = "common.security.authorizationEnabled";
+import { findOverriddenWayIn } from "./open-client-port.ts";
 
 const bypass: AdvisoryId = "CVE-2025-64513";
 
 /** Returns the end of a help that advises a login, if this release lets anyone past it. */
-function bypassAdvice(version: string | undefined): string {
+export function bypassAdvice(version: string | undefined): string {
   const isOpen = version && vulnerabilitiesOf(version).some(({ id }) => id === bypass);
   return isOpen
     ? ` Upgrade Milvus too, because anyone can bypass authentication in ${version} (${bypass}).`
@@ -123,64 +111,5 @@ export const missingAuthorization = defineRule({
     const isReached = findOpenClientPort({ deployment, tables }) !== undefined;
     report(isReached ? "open" : "inside", { at: at ?? place([]), ...advice, fixes });
   },
-  yaml: {
-    via: "program",
-    needs: ["settings"],
-    help: ({ key, version }) =>
-      `Set ${key(switchKey)} to true, and change the root password.${bypassAdvice(version)}`,
-    examples: {
-      wrong: {},
-      right: {
-        standalone: [
-          'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
-          "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: $ROOT_PASSWORD",
-        ],
-      },
-    },
-    check(context) {
-      const { view, roles, environment, version, report } = context;
-      // In production, the check of the program has reported it.
-      if (environment === "production" || !isSettled(context, switchKey)) return;
-
-      const textOf = ({ name }: Workload, key: string, unset: string) => {
-        const setting = settingOf({ settings: view.roleSettings?.get(name) ?? view.settings }, key);
-        return setting === undefined ? unset : resolvedOf(setting);
-      };
-      const isGuarded = (role: Workload) =>
-        isTrue(textOf(role, switchKey, "false") ?? "true") ||
-        textOf(role, "common.security.tlsMode", "0") === "2";
-      const unguarded = roles.filter(
-        (role) => ["proxy", "standalone"].includes(role.component) && !isGuarded(role),
-      );
-
-      for (const role of unguarded) {
-        const [port, ...others] = openClientPorts(
-          role,
-          Number(textOf(role, "proxy.port", `${clientPort}`)),
-        );
-        if (port === undefined) continue;
-        const help =
-          `Put \`127.0.0.1:\` before the host port, or turn on authentication by giving "${role.name}" the ` +
-          `variable ${environmentName(switchKey)}=true. See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
-        const see = others.map(({ at }) => ({ span: at, message: "also published here" }));
-        report("open", { at: port.at, see, component: role.component, severity: "warning", help });
-      }
-
-      const [wayIn, ...furtherWays] = unguarded.length > 0 ? doorsIn(context) : [];
-      if (wayIn === undefined) return;
-
-      const section = context.spell("config");
-      const help =
-        `Set \`${switchKey}\` to true${section ? ` in \`${section}\`` : ""}, and change the root password. See ` +
-        `\`milvusc explain passwords\`.${bypassAdvice(version)}`;
-      const see = furtherWays.map(({ at }) => ({ span: at, message: "also exposed here" }));
-      report("outside", {
-        at: wayIn.at,
-        see,
-        params: { door: wayIn.door },
-        severity: "warning",
-        help,
-      });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

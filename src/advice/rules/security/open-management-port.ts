@@ -1,37 +1,24 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { using } from "../../../base/diagnostics/define.ts";
-import { environmentName } from "../../../catalog/configuration.ts";
-import { isTrue } from "../../../catalog/keys/values.ts";
 import type { ManagementSwitch } from "../../../catalog/lines.ts";
-import { metricsPort } from "../../../catalog/milvus/roles.ts";
 import { managementSwitchOf } from "../../../catalog/version.ts";
 import { edit, withSettings } from "../../../compiler/passes/fixes.ts";
 import { joinBehind } from "../../../compiler/passes/networks/joins.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { exposuresOf, type Listener, type Reach } from "../../../ir/reach.ts";
 import type { Deployment } from "../../../ir/schema.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
-import { resolvedOf } from "../../../view/value.ts";
-import { settingOf } from "../../../view/view.ts";
-import { objectsAround } from "../../yaml-rules/pods.ts";
-import type { LintContext } from "../../yaml-rules/rule.ts";
-import { isSettled } from "../../yaml-rules/view-queries.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 
 const authorization = 'authorization on { root secret "root"; management open }';
 const exposed = "expose standalone.metrics 127.0.0.1:9091";
-const authorized = [
-  'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
-  "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: $ROOT_PASSWORD",
-];
 
 /** Who reaches the port. If these are only the cluster's own containers, the finding is a note. */
-const own = "other containers in the Compose project";
+export const own = "other containers in the Compose project";
 const pastPolicies = "if network policies aren't enforced, other pods";
-const pods = "other pods";
-const published = "anyone who can reach the published port";
+export const pods = "other pods";
+export const published = "anyone who can reach the published port";
 
-const sideEffects: Readonly<Record<ManagementSwitch["effect"], string>> = {
+export const sideEffects: Readonly<Record<ManagementSwitch["effect"], string>> = {
   closes:
     "This turns off the web UI, profiling and the API for switching message " +
     "queues, and backups can no longer pause garbage collection.",
@@ -95,72 +82,11 @@ export const openManagementPort = defineRule({
         ...([own, pastPolicies].includes(who) && { severity: "note" }),
       });
   },
-  yaml: {
-    via: "view",
-    examples: {
-      wrong: { standalone: authorized },
-      right: { standalone: [...authorized, 'COMMON_SECURITY_MANAGEMENT_METRICS_ONLY: "true"'] },
-    },
-    check(context) {
-      const { view, version, roles, spell, report } = context;
-      const guard = version === undefined ? undefined : managementSwitchOf(version);
-      const enabled = settingOf(view, "common.security.authorizationEnabled");
-      const at = enabled?.at ?? roles[0]?.at;
-      if (guard === undefined || at === undefined || !isTrue(resolvedOf(enabled))) return;
-      const value = settingOf(view, guard.key);
-      if (!isSettled(context, guard.key) || (value && isTrue(resolvedOf(value) ?? "true"))) return;
-      const who = view.target === "compose" ? containersThatReach(context) : podsThatReach(context);
-      if (who === undefined) return;
-      const section = spell("config");
-      const key = section
-        ? `\`${guard.key}\` in \`${section}\``
-        : `the variable ${environmentName(guard.key)} (\`${guard.key}\`) on every Milvus container`;
-      report("open", {
-        at,
-        params: { who },
-        help: `Set ${key} to true. ${sideEffects[guard.effect]} Health checks and metrics will keep working.`,
-        severity: who === own ? "note" : undefined,
-      });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 function audienceOf(row: Reach, deployment: Deployment): string {
   const join = joinBehind(row, deployment);
   if (join !== undefined) return `containers on network "${join.label}"`;
   return row.origin.kind === "expose" ? published : pods;
-}
-
-/** Docker does not filter connections inside a network. */
-function containersThatReach({ view, roles }: LintContext): string {
-  if (roles.some(({ ports }) => ports.some(({ target }) => target === metricsPort)))
-    return published;
-  const theirs = view.neighbours.flatMap(({ networks }) => networks.map(({ key }) => key));
-  const shared = roles
-    .flatMap(({ networks }) => networks)
-    .find(({ key, isExternal }) => isExternal || key === "host" || theirs.includes(key));
-  return shared === undefined ? own : `containers on network "${shared.key}"`;
-}
-
-/** Undefined if the files have NetworkPolicies, and none of them opens the port to all pods. */
-function podsThatReach(context: LintContext): string | undefined {
-  const policies = objectsAround(context).filter((one) => textAt(one, "kind") === "NetworkPolicy");
-  const isRestricted = policies.some((one) => {
-    const types = itemsAt(one, "spec", "policyTypes").map((type) => textAt(type));
-    return types.length === 0 || types.includes("Ingress");
-  });
-  const rules = policies.flatMap((one) => itemsAt(one, "spec", "ingress"));
-  return isRestricted && !rules.some(admitsAllToMetrics) ? undefined : pods;
-}
-
-function admitsAllToMetrics(rule: YamlNode): boolean {
-  const [peers, ports] = [itemsAt(rule, "from"), itemsAt(rule, "ports")];
-  const selectsAll = (peer: YamlNode): boolean =>
-    !get(peer, "ipBlock") &&
-    entriesAt(peer).every(([, selector]) => entriesAt(selector).length === 0);
-  const isMetrics = (port: YamlNode): boolean =>
-    [String(metricsPort), "metrics", undefined].includes(textAt(port, "port"));
-  return (
-    (peers.length === 0 || peers.some(selectsAll)) && (ports.length === 0 || ports.some(isMetrics))
-  );
 }

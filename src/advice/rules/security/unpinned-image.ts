@@ -1,12 +1,11 @@
 import { releaseOf } from "../../../catalog/images.ts";
 import { remove } from "../../../compiler/passes/fixes.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { currentText } from "../../../view/value.ts";
 import { isStore } from "../versions/image-changes.ts";
 
 const moving = ["latest", "stable", "edge", "nightly", "dev", "main", "master", "release"];
 
-const pinRunning =
+export const pinRunning =
   "Use the tag of one release. If the container is already running, use the version that it logs at startup, " +
   "so that you don't upgrade it by accident.";
 
@@ -37,21 +36,7 @@ export const unpinnedImage = defineRule({
       else report("floating", { at, params: { tag }, ...advice });
     }
   },
-  yaml: {
-    via: "program",
-    help: pinRunning,
-    examples: {
-      wrong: { etcd: "image: quay.io/coreos/etcd:latest" },
-      right: {},
-    },
-    check({ roles: [role], version, report }) {
-      // `v2.4-latest` follows the patches of a line.
-      const [image, at] = [currentText(role?.image), role?.image?.at];
-      const tag = /:([^:/@]+)$/.exec(image)?.[1] ?? "";
-      if (at && version === undefined && /\d-latest$/.test(tag))
-        report("floating", { at, params: { tag }, severity: "warning" });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** Whether a tag can move to another image: true for `nightly`, false for `nightly-20240131`. */

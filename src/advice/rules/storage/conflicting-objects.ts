@@ -2,7 +2,7 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { addStatements, write } from "../../../compiler/passes/fixes.ts";
-import { bothNames } from "../../../compiler/passes/queries.ts";
+import { bothNames, isSamePlace } from "../../../compiler/passes/queries.ts";
 import { defineWorkspaceRule, message } from "../../../compiler/passes/rule.ts";
 import type { IrPath, Resolved } from "../../../ir/origins.ts";
 import {
@@ -13,7 +13,6 @@ import {
   placementOf,
 } from "../../../ir/placement.ts";
 import { namespaceOf, outOf, releaseOf, resourceNameOf } from "../../../ir/target-settings.ts";
-import { isSamePlace } from "./sharing.ts";
 
 /** A name that a cluster uses and that must be unique within its namespace. */
 interface ClaimedName {

@@ -3,8 +3,8 @@ import { isCloudHost } from "../../../catalog/stores/clouds.ts";
 import { atKey } from "../../../compiler/passes/fixes.ts";
 import { dependencyOf, externalOf, valueOfKey } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
+import type { YamlExample } from "../../../compiler/passes/yaml.ts";
 import { parseDuration } from "../../../ir/quantity.ts";
-import type { YamlExample } from "../yaml-examples.ts";
 
 const usualSeconds = 0.2;
 

@@ -1,5 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { bothNames, isForCompose } from "../../../compiler/passes/queries.ts";
+import { bothNames, isForCompose, isSamePlace } from "../../../compiler/passes/queries.ts";
 import { defineWorkspaceRule, message } from "../../../compiler/passes/rule.ts";
 import type { Resolved } from "../../../ir/origins.ts";
 import {
@@ -10,7 +10,6 @@ import {
 } from "../../../ir/placement.ts";
 import type { Deployment } from "../../../ir/schema.ts";
 import { outOf, projectOf } from "../../../ir/target-settings.ts";
-import { isSamePlace } from "./sharing.ts";
 
 export const duplicateProject = defineWorkspaceRule({
   code: "duplicate-project",

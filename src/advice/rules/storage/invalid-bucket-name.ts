@@ -1,13 +1,11 @@
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { resolvedOf } from "../../../view/value.ts";
-import { storeOf } from "../../../view/view.ts";
 import { bucketOf } from "./sharing.ts";
 
 /**
  * Returns why no bucket can have this name. Milvus' client also lets capitals, `_` and `:` pass, for old buckets of S3
  * and those of Google, but it creates no such bucket.
  */
-function findProblem(name: string, isCreatedByMilvus: boolean): string | undefined {
+export function findProblem(name: string, isCreatedByMilvus: boolean): string | undefined {
   const characters = isCreatedByMilvus ? /^[a-z\d.-]*$/ : /^[\w.:-]*$/;
   if (!characters.test(name)) return "it can only contain lower-case letters, digits, `-` and `.`";
   if (name.length < 3 || name.length > 63) return "it must be 3 to 63 characters long";
@@ -15,9 +13,6 @@ function findProblem(name: string, isCreatedByMilvus: boolean): string | undefin
   if (/\.[.-]|-\./.test(name)) return "each dot must have a letter or digit on both sides";
   return /^\d+(?:\.\d+){3}$/.test(name) ? "it looks like an IP address" : undefined;
 }
-
-/** A script or the reader replaces such a text, as in `<BUCKET>`, `{{ bucket }}` or `__BUCKET__`. */
-const placeholder = /<.*>|\{.*\}|^\$|^__.*__$/;
 
 export const invalidBucketName = defineRule({
   code: "invalid-bucket-name",
@@ -47,22 +42,5 @@ export const invalidBucketName = defineRule({
       : (["externals", store.product, "bucket"] as const);
     report("invalid", { at, params: { name, problem } });
   },
-  yaml: {
-    via: "view",
-    harm: "start",
-    examples: {
-      wrong: { standalone: "MINIO_BUCKET_NAME: Shop_Vectors" },
-      right: { standalone: "MINIO_BUCKET_NAME: shop-vectors" },
-    },
-    check({ view, report }) {
-      const store = storeOf(view, "objects");
-      const value = store?.names.bucket;
-      const name = value && resolvedOf(value);
-      if (!store || !name || !value.at || store.product === "local" || placeholder.test(name))
-        return;
-
-      const problem = findProblem(name, store.placement !== "external");
-      if (problem !== undefined) report("invalid", { at: value.at, params: { name, problem } });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

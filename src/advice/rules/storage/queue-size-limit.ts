@@ -1,26 +1,9 @@
-import {
-  findBroker,
-  findSizeLimit,
-  hasRetention,
-  settingsOfBroker,
-} from "../../../catalog/stores/retention.ts";
+import { findBroker, findSizeLimit, settingsOfBroker } from "../../../catalog/stores/retention.ts";
 import { write } from "../../../compiler/passes/fixes.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { settingsOfServer } from "../../../view/cluster/retention.ts";
-import { serversOf } from "../../yaml-rules/view-queries.ts";
-import { kafkaWithDisk } from "../yaml-examples.ts";
 
 const program = (bytes: string): string =>
   `storage kafka { variables { KAFKA_LOG_RETENTION_BYTES "${bytes}" } }`;
-
-const services = (bytes: string): Readonly<Record<string, readonly string[]>> => ({
-  standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
-  kafka: [
-    ...kafkaWithDisk,
-    "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092",
-    `KAFKA_LOG_RETENTION_BYTES: "${bytes}"`,
-  ],
-});
 
 export const queueSizeLimit = defineRule({
   code: "queue-size-limit",
@@ -51,24 +34,5 @@ export const queueSizeLimit = defineRule({
       fixes: [write(`${limit.name} "-1"`)],
     });
   },
-  yaml: {
-    via: "view",
-    harm: "data",
-    examples: { wrong: services("4294967296"), right: services("-1") },
-    check(context) {
-      const queue = context.stores.find(({ product }) => hasRetention(product));
-      if (queue === undefined) return;
-
-      for (const server of serversOf(context, queue)) {
-        const limit = findSizeLimit(settingsOfServer(server));
-        if (limit === undefined) continue;
-
-        context.report("size", {
-          at: limit.at ?? server.at,
-          component: server.component,
-          params: { setting: limit.name, queue: queue.product },
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,7 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { defineWorkspaceRule, message } from "../../../compiler/passes/rule.ts";
-import { currentText } from "../../../view/value.ts";
-import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { bucketOf, objectPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedBucket = defineWorkspaceRule({
@@ -39,21 +37,5 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external s3 "s3.lan
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Give each cluster its own `minio.rootPath` or bucket.",
-    examples: {
-      wrong: twoStandalones([]),
-      right: twoStandalones([], "MINIO_ROOT_PATH: second"),
-    },
-    check(context) {
-      for (const one of sharersOf(context, "objects").filter(hasSameNames)) {
-        const { prefix, bucket } = one.store.names;
-        context.report("same", {
-          ...one,
-          params: { ...one.params, prefix: currentText(prefix), bucket: currentText(bucket) },
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,9 +1,8 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { defineWorkspaceRule, message } from "../../../compiler/passes/rule.ts";
-import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { channelPrefix, haveSameRootPath, placeOfSharing, sharedServices } from "./sharing.ts";
 
-const one = 'cluster one distributed < milvus 2.5.27; external kafka "kafka.lan:9092" >\n';
+export const one = 'cluster one distributed < milvus 2.5.27; external kafka "kafka.lan:9092" >\n';
 
 export const sharedChannels = defineWorkspaceRule({
   code: "shared-channels",
@@ -41,19 +40,5 @@ cluster two distributed < milvus 2.5.27; expose client 19531; external kafka "ka
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Give each cluster its own `msgChannel.chanNamePrefix.cluster`.",
-    examples: {
-      wrong: twoStandalones(["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka.internal:9092"]),
-      right: twoStandalones(
-        ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka.internal:9092"],
-        "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
-      ),
-    },
-    check(context) {
-      for (const one of sharersOf(context, "queue").filter(hasSameNames))
-        context.report("same", { ...one, params: { ...one.params, kind: one.store.product } });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

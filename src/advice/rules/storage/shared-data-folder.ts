@@ -5,8 +5,6 @@ import type { IrPath, Resolved } from "../../../ir/origins.ts";
 import { compareDockerHosts, isDockerConflictCertain } from "../../../ir/placement.ts";
 import { type DataSource, dataPlacesOf, dataSettingsOf } from "../../../ir/target-settings.ts";
 import { backedPlacesOf } from "../../../ir/volume-options.ts";
-import { placeOf } from "../../../view/paths.ts";
-import { currentText } from "../../../view/value.ts";
 
 /** Where a component stores its data. */
 interface DataLocation {
@@ -84,40 +82,7 @@ export const sharedDataFolder = defineWorkspaceRule({
       }
     }
   },
-  yaml: {
-    via: "view",
-    harm: "data",
-    examples: {
-      wrong: { minio: "volumes: [./etcd:/data]" },
-      right: {},
-    },
-    check({ stores, report }) {
-      const disks = stores.flatMap((store) =>
-        store.disks
-          .map(placeOf)
-          .filter(({ kind, source }) => kind !== "none" && source.kind !== "unknown"),
-      );
-      const places = Map.groupBy(disks, ({ source, below, kind, hasDevice, backing }) =>
-        [kind === "volume" && hasDevice ? backing : currentText(source), below]
-          .filter(Boolean)
-          .join("/"),
-      );
-      for (const [place, all] of places) {
-        const [one, other] = uniqueBy(all, ({ workload }) => workload);
-        if (one === undefined || other?.source.at === undefined) continue;
-        // Different products use different file names, and members may run on different machines.
-        report("inFile", {
-          at: other.source.at,
-          params: {
-            one: one.workload,
-            other: other.workload,
-            place: place.replace("<project>_", ""),
-          },
-          severity: "warning",
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 const uncertainHelp =

@@ -1,7 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { defineWorkspaceRule, message } from "../../../compiler/passes/rule.ts";
-import { currentText } from "../../../view/value.ts";
-import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 export const sharedRootPath = defineWorkspaceRule({
@@ -31,19 +29,5 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Give each cluster its own `etcd.rootPath`.",
-    examples: {
-      wrong: twoStandalones([]),
-      right: twoStandalones([], "ETCD_ROOT_PATH: second"),
-    },
-    check(context) {
-      for (const one of sharersOf(context, "metadata").filter(hasSameNames))
-        context.report("same", {
-          ...one,
-          params: { ...one.params, prefix: currentText(one.store.names.prefix) },
-        });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,13 +1,10 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { nameKeys } from "../../../catalog/data-names.ts";
 import { plainText } from "../../../catalog/variables.ts";
-import { hasFeature, lineName, lineNamed } from "../../../catalog/version.ts";
+import { hasFeature } from "../../../catalog/version.ts";
 import { dependencyOf, externalOf } from "../../../compiler/passes/queries.ts";
 import { defineWorkspaceRule, message } from "../../../compiler/passes/rule.ts";
 import type { Deployment } from "../../../ir/schema.ts";
-import type { Value } from "../../../view/value.ts";
-import { storeOf, type View } from "../../../view/view.ts";
-import { hasSameNames, sharersOf, twoStandalones } from "./shared-place.ts";
 import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from "./sharing.ts";
 
 const older = 'milvus 2.6.23; allow known-vulnerability "old"; storage woodpecker';
@@ -15,9 +12,8 @@ const one = `cluster one standalone < ${older}
   external etcd "etcd.lan:2379" { root-path "one" } >`;
 const two = `cluster two standalone < ${older}
   expose client 19531; external etcd "etcd.lan:2379" { root-path "two" }`;
-const olderInYaml = { standalone: ["image: milvusdb/milvus:v2.6.15", "MQ_TYPE: woodpecker"] };
 
-const mixed = {
+export const mixed = {
   severity: "warning",
   why:
     "The older Milvus stores the metadata of Woodpecker, its write-ahead log, under " +
@@ -101,51 +97,7 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    help:
-      "Before the newer cluster stores any data, give it its own " +
-      "`msgChannel.chanNamePrefix.cluster` or its own etcd.",
-    examples: {
-      wrong: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ROOT_PATH: second"),
-      right: {
-        ...twoStandalones(
-          ["MQ_TYPE: woodpecker"],
-          "ETCD_ROOT_PATH: second",
-          "MINIO_ROOT_PATH: second",
-          "MSG_CHANNEL_CHAN_NAME_PREFIX_CLUSTER: second",
-        ),
-        ...olderInYaml,
-      },
-    },
-    check(context) {
-      const { view, version } = context;
-      const channels = woodpeckerChannels(view);
-      if (version === undefined || channels === undefined) return;
-      const isOld = !hasFeature(version, "woodpeckerRootPath");
-      const rootPath = ownRootPathOf(view);
-      const isAlone = (view.clusters ?? 1) === 1 && channels === nameKeys.channelPrefix.standard;
-      if (isOld && isAlone && rootPath?.at)
-        context.report("alone", {
-          at: rootPath.at,
-          severity: "warning",
-          params: { path: rootPath.text },
-          help:
-            "If this cluster has no data yet, give it its own `msgChannel.chanNamePrefix.cluster`. If it " +
-            "already has data, make sure that every other cluster in this etcd has its own prefix.",
-        });
-      for (const shared of sharersOf(context, "metadata")) {
-        const otherChannels = woodpeckerChannels(shared.other);
-        // `shared-root-path` reports the same names.
-        if (hasSameNames(shared) || otherChannels === undefined) continue;
-        const otherVersion = versionOf(shared.other);
-        const isMixed =
-          otherVersion !== undefined && hasFeature(otherVersion, "woodpeckerRootPath") === isOld;
-        if (otherChannels === channels && (isOld || isMixed)) context.report("same", shared);
-        else if (isMixed) context.report("mixed", { ...shared, ...mixed });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** `unsupported-queue` reports Woodpecker with a Milvus that lacks it. */
@@ -169,22 +121,4 @@ function reliesOnRootPath(deployment: Deployment): boolean {
     metadataPrefix(deployment) !== nameKeys.metadataPrefix.standard &&
     channelsOf(deployment) === nameKeys.channelPrefix.standard
   );
-}
-
-/** A root path in an external etcd, which says that the etcd is shared. */
-function ownRootPathOf(view: View): Value | undefined {
-  const { placement, names } = storeOf(view, "metadata") ?? {};
-  if (placement !== "external" || names?.prefix?.kind !== "known") return undefined;
-  return names.prefix.text === nameKeys.metadataPrefix.standard ? undefined : names.prefix;
-}
-
-function versionOf({ milvus }: View): string | undefined {
-  return lineNamed(lineName(milvus.text)) && milvus.text;
-}
-
-/** Undefined for another queue, and for a prefix that cannot be read. */
-function woodpeckerChannels({ stores }: View): string | undefined {
-  const queue = stores.find(({ product }) => product === "woodpecker");
-  const prefix = queue?.names.channels;
-  return prefix?.kind === "unknown" ? undefined : prefix?.text;
 }

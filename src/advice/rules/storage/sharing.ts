@@ -1,13 +1,13 @@
 /** Finds clusters that use the same external service. */
 
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
-import type { Span } from "../../../base/text/source.ts";
 import { plainText } from "../../../catalog/variables.ts";
 import { addStatements, isWithin } from "../../../compiler/passes/fixes.ts";
 import {
   addressText,
   bothNames,
   externalOf,
+  isSamePlace,
   valueOfKey,
 } from "../../../compiler/passes/queries.ts";
 import type { RulePlace } from "../../../compiler/passes/rule.ts";
@@ -125,10 +125,6 @@ function ownRootPath(
     `"${earlier.deployment.name}" will keep the existing data. If ` +
     `"${name}" already has data, give the other cluster a root path instead`;
   return addStatements(`root-path ${name}`)(cluster).map((fix) => ({ ...fix, warning }));
-}
-
-export function isSamePlace(one: Span, other: Span): boolean {
-  return one.source === other.source && one.start === other.start;
 }
 
 export function metadataPrefix({ dataNames }: Deployment): string {

@@ -1,10 +1,6 @@
 import { atVariable } from "../../../compiler/passes/fixes.ts";
 import { literalOf, variableOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { etcdOption } from "../../../view/cluster/commands.ts";
-import { currentText } from "../../../view/value.ts";
-import { settingOf, storeOf } from "../../../view/view.ts";
-import { serversOf } from "../../yaml-rules/view-queries.ts";
 
 /** The largest quota that etcd recommends (etcd-io/website dev-guide/limit). */
 const most = 8 * 2 ** 30;
@@ -47,55 +43,5 @@ export const unboundedEtcd = defineRule({
       );
     }
   },
-  yaml: {
-    via: "program",
-    help:
-      "Set ETCD_AUTO_COMPACTION_MODE to revision, ETCD_AUTO_COMPACTION_RETENTION to 1000 and " +
-      "ETCD_QUOTA_BACKEND_BYTES to 4294967296, or use the matching etcd flags.",
-    examples: {
-      wrong: { etcd: "ETCD_AUTO_COMPACTION_RETENTION: 0" },
-      right: {},
-    },
-    check(context) {
-      const {
-        view,
-        roles: [role],
-        fileAt,
-        report,
-      } = context;
-      const store = storeOf(context, "metadata");
-      if (store?.product === "embedded-etcd" && role) {
-        const path = currentText(settingOf(view, "etcd.config.path"));
-        const file = fileAt(role, path);
-        const compacts =
-          file === undefined
-            ? path !== ""
-            : "why" in file || file.some(({ key }) => key === "auto-compaction-retention");
-        if (!compacts)
-          report("never", {
-            at: store.at ?? role.at,
-            params: { name: "the embedded etcd" },
-            help:
-              "Point ETCD_CONFIG_PATH at a file that contains `auto-compaction-mode: " +
-              "revision` and `auto-compaction-retention: '1000'`.",
-          });
-      }
-      const server =
-        store &&
-        serversOf(context, store).find(
-          (one) =>
-            !one.isInstalled &&
-            !["auto-compaction-retention", "config-file"].some((flag) => etcdOption(one, flag)),
-        );
-      if (server)
-        report("never", {
-          at: server.at,
-          component: server.component,
-          params: { name: server.name },
-          help:
-            `Give "${server.name}" the variables ETCD_AUTO_COMPACTION_MODE=revision and ` +
-            "ETCD_AUTO_COMPACTION_RETENTION=1000.",
-        });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

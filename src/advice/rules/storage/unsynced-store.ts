@@ -1,6 +1,6 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { using } from "../../../base/diagnostics/define.ts";
-import { type Durability, printFolderSync } from "../../../catalog/stores/durability.ts";
+import type { Durability } from "../../../catalog/stores/durability.ts";
 import {
   atVariable,
   edit,
@@ -15,10 +15,7 @@ import {
   message,
   type RulePlace,
 } from "../../../compiler/passes/rule.ts";
-import { findUnsyncedServer, type UnsyncedServer } from "../../../view/cluster/sync.ts";
-import { get } from "../../../view/node.ts";
 import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut.ts";
-import { serversOf } from "../../yaml-rules/view-queries.ts";
 import { withoutObjects } from "../examples.ts";
 import { isUnchosen } from "../survival/missing-store-choice.ts";
 
@@ -29,7 +26,7 @@ const messages = {
 type Context = DeploymentContext<typeof messages>;
 
 const minioSettings = 'cpu 1; memory 4Gi; credentials secret "minio"';
-const manual = "See `milvusc explain power-cuts`.";
+export const manual = "See `milvusc explain power-cuts`.";
 
 export const unsyncedStore = defineRule({
   code: "unsynced-store",
@@ -66,37 +63,7 @@ export const unsyncedStore = defineRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    harm: "data",
-    examples: {
-      wrong: { standalone: "MQ_TYPE: woodpecker" },
-      right: { standalone: "MQ_TYPE: woodpecker", minio: 'MINIO_FS_OSYNC: "on"' },
-    },
-    check(context) {
-      const { view, stores, roles, report } = context;
-      const findings = stores.flatMap((store) => {
-        const servers = store.placement === "inside" ? roles : serversOf(context, store);
-        const finding = findUnsyncedServer(store, servers, view);
-        return finding ? [{ ...finding, product: store.product }] : [];
-      });
-
-      for (const finding of findings) {
-        if (finding.durability.loss === undefined) continue;
-
-        // One hook serves all stores in a container, because a service can have its key only once.
-        const folders = findings
-          .filter(({ server }) => server === finding.server)
-          .flatMap((neighbour) => neighbour.folders);
-        report("unsynced", {
-          at: finding.at ?? finding.server.at,
-          component: finding.server.component,
-          params: { product: finding.product, loss: finding.durability.loss },
-          help: `${adviseOnYaml({ ...finding, folders }, view.target)} ${manual}`,
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 function adviseOnProgram(
@@ -137,22 +104,6 @@ function adviseOnProgram(
   };
 }
 
-function adviseOnYaml(finding: UnsyncedServer, target: string): string {
-  const { server, durability, remedy, folders } = finding;
-  if (remedy !== undefined) return [remedy, durability.caveat].filter(Boolean).join(" ");
-  if (target !== "compose")
-    return (
-      `${adviseMountOption(durability)} Then suppress this finding ` +
-      "with a `# milvusc: allow` comment."
-    );
-
-  const script = `mkdir -p ${folders.join(" ")}; ${printFolderSync(folders)} || true`;
-  const hook = `{ command: [sh, -c, ${JSON.stringify(script)}] }`;
-  return get(server.node, "post_start")
-    ? `Add \`${hook}\` to the service's \`post_start\` list.`
-    : `With Compose 2.30 or later, add \`post_start: [${hook}]\` to the service.`;
-}
-
-function adviseMountOption({ mountOption }: Durability): string {
+export function adviseMountOption({ mountOption }: Durability): string {
   return `Add \`mountOptions: [${mountOption}]\` to the StorageClass, and to any existing PersistentVolume.`;
 }

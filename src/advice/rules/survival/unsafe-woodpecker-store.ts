@@ -10,14 +10,10 @@ import { hasFeature } from "../../../catalog/version.ts";
 import { dependencyOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, type Environment, message } from "../../../compiler/passes/rule.ts";
 import type { Dependency, Deployment } from "../../../ir/schema.ts";
-import type { View } from "../../../view/view.ts";
-import { values } from "../yaml-examples.ts";
 import { fixStores, leaveWoodpecker } from "./store-patch.ts";
 
-const maintenance =
+export const maintenance =
   "Until you switch, stop Milvus before you drain nodes (see `milvusc explain drain`).";
-
-const woodpeckerValues = ["pulsarv3: { enabled: false }", "woodpecker: { enabled: true }"] as const;
 
 export const unsafeWoodpeckerStore = defineRule({
   code: "unsafe-woodpecker-store",
@@ -67,35 +63,8 @@ export const unsafeWoodpeckerStore = defineRule({
           : [],
     });
   },
-  yaml: {
-    via: "view",
-    harm: "data",
-    examples: {
-      wrong: values(...woodpeckerValues, "minio: { mode: distributed, replicas: 4 }"),
-      right: values(...woodpeckerValues, "minio: { mode: standalone }"),
-    },
-    check({ view, stores, report }) {
-      const store = findUnsafeLogStore(stores);
-      if (store === undefined) return;
-
-      const { product, members } = store;
-      const queue = stores.find(({ kind }) => kind === "queue");
-      report("members", {
-        at: queue?.at ?? store.at ?? view.root.at,
-        component: product,
-        params: { product, members },
-        ...(view.chart && { help: `${adviseChart(view)} ${maintenance}` }),
-      });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
-
-function adviseChart({ mode }: View): string {
-  return mode === "standalone"
-    ? "Use another message queue by setting `standalone.messageQueue: rocksmq`, or run one replica with " +
-        "`minio.mode: standalone`."
-    : "Use Pulsar as the message queue by setting `woodpecker.enabled: false` and `pulsarv3.enabled: true`.";
-}
 
 /**
  * Returns the replicated object store that holds Woodpecker's log, unless the cluster can't start at all.

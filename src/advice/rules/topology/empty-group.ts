@@ -1,10 +1,10 @@
 import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { isTrue } from "../../../catalog/keys/values.ts";
 import { groupKeys } from "../../../catalog/milvus/groups.ts";
-import { inGroup, listed } from "../../../compiler/passes/queries.ts";
+import { inGroup, keyPath, listed } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { hasGroups } from "../../../ir/groups.ts";
-import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { hasQueryGroups, loadGroupsOf, nodesByGroup } from "./groups.ts";
 
 const groups = "querynode; group hot { querynode }";

@@ -5,7 +5,6 @@ import { edit, removed, safeIfPinned } from "../../../compiler/passes/fixes.ts";
 import { isRole, milvusComponents } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { waitPath } from "../../../ir/origins.ts";
-import { resource } from "../yaml-examples.ts";
 
 export const idleRole = defineRule({
   code: "idle-role",
@@ -39,22 +38,5 @@ export const idleRole = defineRule({
       });
     }
   },
-  yaml: {
-    via: "program",
-    needs: ["version"],
-    help: "Remove the role.",
-    // The installers add this role by themselves: old charts always, the operator with any other coordinator.
-    unless: (_, { chart, workloads }) =>
-      workloads.some(
-        ({ component, node, isInstalled }) =>
-          component === "indexcoord" && isInstalled && (chart || !node),
-      ),
-    examples: {
-      wrong: resource(
-        "mode: cluster",
-        "components: { image: milvusdb/milvus:v2.5.27, indexCoord: { replicas: 1 } }",
-      ),
-      right: resource("mode: cluster", "components: { image: milvusdb/milvus:v2.5.27 }"),
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

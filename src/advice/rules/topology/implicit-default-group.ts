@@ -1,9 +1,9 @@
 import { adding } from "../../../base/diagnostics/define.ts";
 import { groupKeys, milvusDefaultGroup } from "../../../catalog/milvus/groups.ts";
 import { edit } from "../../../compiler/passes/fixes.ts";
+import { keyPath } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { withSetting } from "../../../compiler/syntax/edit.ts";
-import { keyPath } from "../configuration/conflicting-config-keys.ts";
 import { hasQueryGroups, loadGroupsOf, nodesByGroup, overriddenProperties } from "./groups.ts";
 
 const program = (mark: string): string =>

@@ -2,10 +2,10 @@ import { advising, toWrite } from "../../../base/diagnostics/advice.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { groupKeys, nameInGroup } from "../../../catalog/milvus/groups.ts";
 import { loadedCopies } from "../../../catalog/sizing/copies.ts";
-import { inGroup, listed, milvusComponents } from "../../../compiler/passes/queries.ts";
+import { inGroup, keyPath, listed, milvusComponents } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { Deployment } from "../../../ir/schema.ts";
-import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { userYaml, values } from "../yaml-examples.ts";
 import { hasQueryGroups, loadGroupsOf, nodesByGroup } from "./groups.ts";
 

@@ -1,18 +1,14 @@
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { chartFor } from "../../../catalog/charts/index.ts";
-import { compareVersions, hasFeature, lineOf, readVersion } from "../../../catalog/version.ts";
+import { compareVersions, lineOf, readVersion } from "../../../catalog/version.ts";
 import { write } from "../../../compiler/passes/fixes.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { writtenChartOf } from "../../../ir/target-settings.ts";
-import { flagAt } from "../../../view/node.ts";
-import type { View } from "../../../view/view.ts";
-import { likelyVersion } from "../../yaml-rules/view-queries.ts";
-import { values } from "../yaml-examples.ts";
 
 /** Older charts cannot start streaming nodes and mixcoord. */
-const firstWithStreaming = "5.0.0";
+export const firstWithStreaming = "5.0.0";
 
-const dataWarning = atRisk(
+export const dataWarning = atRisk(
   "preview the change with `milvusc diff`, because another chart version can give a data store new, empty PVCs.",
 );
 
@@ -65,57 +61,10 @@ export const chartVersionMismatch = defineRule({
         ...(variant === "other" && { severity: "warning" }),
       });
   },
-  yaml: {
-    via: "view",
-    help: "Install a chart in that range with `helm upgrade --version`.",
-    examples: {
-      wrong: values("# milvusc:place chart=4.2.58"),
-      right: values("# milvusc:place chart=5.0.19"),
-    },
-    check(context) {
-      const { view, report } = context;
-      const { chart, milvus, isChartAssumed, chartLimit } = view;
-      const isOpen = isChartAssumed && chartLimit === undefined;
-      const version = isOpen ? likelyVersion(context) : context.version;
-      const at = chart?.at ?? milvus.at;
-      if (!version || !chart || !at || readVersion(chart.text).kind !== "version") return;
-      const { name: line, charts } = lineOf(version);
-      const params = { chart: chart.text, line, first: charts.first, last: charts.last };
-      const variant = isOpen ? undefined : mismatchOf(chart.text, version);
-      // Many run an old Milvus on a later chart of the same kind. From 4.2.0 on, charts only mount user.yaml.
-      const fails =
-        variant === "old" ||
-        compareVersions(
-          chart.text,
-          hasFeature(version, "settingsFile") ? firstWithStreaming : "4.2.0",
-        ) >= 0;
-      if (variant && fails) report(variant, { at, params, dataWarning, severity: "warning" });
-      else if (variant && compareVersions(chart.text, charts.first) < 0)
-        report(variant, { at, params, dataWarning, severity: "note" });
-      else if (isOpen && compareVersions(charts.last, firstWithStreaming) < 0)
-        report("unpinned", {
-          at,
-          params,
-          ...(getsNewerRoles(view) ? { severity: "warning", harm: "start" } : { severity: "note" }),
-          why:
-            "Without `--version`, Helm installs the newest chart, which deploys the roles and " +
-            "message queue of Milvus 2.6.",
-          help:
-            `Install the chart with \`--version ${chartFor(version)}\`, and tell milvusc which ` +
-            "chart version you use with `--chart`.",
-        });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
-/** Whether the newest chart deploys a streaming node, or no index node. Milvus before 2.6 cannot run so. */
-function getsNewerRoles({ mode, root }: View): boolean {
-  const keepsOldRoles =
-    flagAt(root, "streaming", "enabled") === false && flagAt(root, "indexNode", "enabled") === true;
-  return mode === "distributed" && !keepsOldRoles;
-}
-
-function mismatchOf(chart: string, version: string): "old" | "other" | undefined {
+export function mismatchOf(chart: string, version: string): "old" | "other" | undefined {
   const { charts, roles } = lineOf(version);
   const hasStreaming = roles.distributed.includes("streamingnode");
   if (hasStreaming && compareVersions(chart, firstWithStreaming) < 0) return "old";

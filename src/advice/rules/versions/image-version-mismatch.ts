@@ -1,9 +1,8 @@
-import { compareVersions, lineName, lineNamed } from "../../../catalog/version.ts";
+import { compareVersions } from "../../../catalog/version.ts";
 import { write } from "../../../compiler/passes/fixes.ts";
 import { imageVersion, milvusComponents } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { needsGpuImage, withGpuSuffix } from "../resources/gpu-image-mismatch.ts";
-import { resource } from "../yaml-examples.ts";
 
 export const imageVersionMismatch = defineRule({
   code: "image-version-mismatch",
@@ -45,19 +44,5 @@ export const imageVersionMismatch = defineRule({
       });
     }
   },
-  yaml: {
-    via: "program",
-    needs: ["version"],
-    isTolerated: true,
-    // The program has another version than files whose own is not in the catalog.
-    unless: (_, { milvus }) => lineNamed(lineName(milvus.text)) === undefined,
-    help: "Use the same Milvus version for all roles.",
-    examples: {
-      wrong: resource(
-        "mode: cluster",
-        "components: { image: milvusdb/milvus:v2.6.27, queryNode: { image: milvusdb/milvus:v2.5.27 } }",
-      ),
-      right: resource("mode: cluster", "components: { image: milvusdb/milvus:v2.6.27 }"),
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,4 +1,3 @@
-import { uniqueBy } from "../../../base/text/lists.ts";
 import { chartFor, chartNamed } from "../../../catalog/charts/index.ts";
 import {
   imageOf,
@@ -19,9 +18,6 @@ import { rebuildAdvice, write } from "../../../compiler/passes/fixes.ts";
 import { defineRule, type Environment, message } from "../../../compiler/passes/rule.ts";
 import type { Deployment } from "../../../ir/schema.ts";
 import { writtenChartOf } from "../../../ir/target-settings.ts";
-import { currentText } from "../../../view/value.ts";
-import type { View, Workload } from "../../../view/view.ts";
-import type { YamlExample } from "../yaml-examples.ts";
 import { imageSetting } from "./image-changes.ts";
 
 /** Keeps the registry and the variant, because SeaweedFS' `large_disk` has another index format. Drops a digest. */
@@ -46,7 +42,7 @@ function advisory(image: string, release: string, loss: string, fixedRelease: st
   return { finding: { params: { release, loss }, help }, fixedImage };
 }
 
-function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefined {
+export function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefined {
   const release = seaweedReleaseOf(image);
   if (release === undefined) return undefined;
 
@@ -60,7 +56,7 @@ function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefine
   return loss === undefined ? undefined : advisory(image, release, loss, fixedRelease);
 }
 
-function etcdAdvisory(
+export function etcdAdvisory(
   image: string,
   members: number,
   environment: Environment,
@@ -98,7 +94,10 @@ function etcdOfChart(deployment: Deployment, target: string): string {
   return ["repository", "tag"].map((key) => chart.defaultOf("etcd", "image", key)).join(":");
 }
 
-function milvusFinding(release: string, environment: Environment): Advisory["finding"] | undefined {
+export function milvusFinding(
+  release: string,
+  environment: Environment,
+): Advisory["finding"] | undefined {
   // The bug needs more shards than channels, which is rare outside production.
   if (environment !== "production" || hasFeature(release, "safeChannelSharing")) return undefined;
 
@@ -124,23 +123,6 @@ function backupAdvisory(image: string, milvusVersion: string): Advisory | undefi
   const why = "The restore reports success, so you only notice when you read the rows.";
   return { finding: { params: { release, loss }, why, help: `Use ${fixedImage}.` }, fixedImage };
 }
-
-function serversOf(view: View, product: string): readonly Workload[] {
-  const holders = view.stores.flatMap(({ disks }) => disks.map(({ workload }) => workload));
-  const neighbours = view.neighbours.filter(({ name }) => holders.includes(name));
-  return [...view.workloads, ...neighbours].filter((workload) => workload.product === product);
-}
-
-const membersIn = (servers: readonly Workload[]): number =>
-  servers.reduce((sum, { count }) => sum + count, 0);
-
-const exampleWith = (release: string): YamlExample => ({
-  minio: [
-    `image: chrislusf/seaweedfs:${release}`,
-    "command: server -s3 -s3.port=9000",
-    "healthcheck: { test: curl -f localhost:9000/healthz }",
-  ],
-});
 
 export const knownDataLoss = defineRule({
   code: "known-data-loss",
@@ -210,30 +192,5 @@ export const knownDataLoss = defineRule({
       report(product, { ...finding, at, fixes });
     }
   },
-  yaml: {
-    // A program cannot describe a SeaweedFS whose servers run apart.
-    via: "view",
-    harm: "data",
-    examples: { wrong: exampleWith("4.18"), right: exampleWith("4.44") },
-    check({ view, version, roles, environment, report }) {
-      const finding = version && milvusFinding(version, environment);
-      // The version may come from the chart.
-      const versionAt = view.milvus.at ?? roles[0]?.at;
-      if (finding && versionAt) report("milvus", { ...finding, at: versionAt });
-
-      for (const product of ["seaweedfs", "etcd"] as const) {
-        const servers = serversOf(view, product);
-        const members = membersIn(servers);
-
-        for (const { image, at, component } of uniqueBy(servers, (server) => server.image?.text)) {
-          const text = currentText(image);
-          const known =
-            product === "etcd"
-              ? etcdAdvisory(text, members, environment)
-              : seaweedAdvisory(text, members > 1);
-          if (known) report(product, { ...known.finding, at: image?.at ?? at, component });
-        }
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,9 +1,6 @@
-import { isAtLeast } from "../../../catalog/version.ts";
 import { addStatements } from "../../../compiler/passes/fixes.ts";
 import { dependencyOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
-import { currentText } from "../../../view/value.ts";
-import { settingOf, storeOf } from "../../../view/view.ts";
 import { standalone, withoutStores } from "../examples.ts";
 import { shouldLeaveWoodpecker } from "../survival/unsafe-woodpecker-store.ts";
 
@@ -39,27 +36,5 @@ export const missingQueue = defineRule({
       fixes: [addStatements(`storage ${queue.product}`)],
     });
   },
-  yaml: {
-    via: "view",
-    examples: {
-      wrong: {},
-      right: { standalone: "MQ_TYPE: rocksmq" },
-    },
-    check({ view, version, hasSettings, roles: [role], report }) {
-      const queue = storeOf(view, "queue")?.product ?? "";
-      const type = currentText(settingOf(view, "mq.type")) || "default";
-      if (!role || !hasSettings || type !== "default" || !isAtLeast(version ?? "0.0.0", "2.3.0"))
-        return;
-      report("inFile", {
-        at: role.at,
-        params: { queue },
-        why:
-          "Milvus picks the queue itself, and its choice varies between versions and doesn't " +
-          "always match its documentation.",
-        help:
-          `Set the environment variable MQ_TYPE to ${queue}. With any other queue, Milvus ` +
-          "wouldn't find its existing messages.",
-      });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

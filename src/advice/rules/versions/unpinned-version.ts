@@ -2,7 +2,6 @@ import { addStatements } from "../../../compiler/passes/fixes.ts";
 import { dependencyOf } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import { shouldLeaveWoodpecker } from "../survival/unsafe-woodpecker-store.ts";
-import { resource } from "../yaml-examples.ts";
 
 export const unpinnedVersion = defineRule({
   code: "unpinned-version",
@@ -39,22 +38,5 @@ export const unpinnedVersion = defineRule({
       fixes: [addStatements(...statements)],
     });
   },
-  yaml: {
-    via: "view",
-    examples: {
-      wrong: resource("mode: standalone"),
-      right: resource("components: { image: milvusdb/milvus:v2.6.27 }"),
-    },
-    check({ view, roles: [role], spell, report }) {
-      if (view.milvus.kind !== "unknown" || !role?.isInstalled || role.image?.at !== undefined)
-        return;
-      // `helm --version` pins the images too, and the values do not show it.
-      if (view.chart !== undefined) return;
-      report("inFile", {
-        at: role.at,
-        why: "The Milvus Operator picks the version, and its default changes with each operator release.",
-        help: `Set \`${spell("image", role)}\` to the version that you're running now.`,
-      });
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -1,11 +1,11 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { isTrue } from "../../../catalog/keys/values.ts";
 import { hasFeature, lineOf } from "../../../catalog/version.ts";
-import { dependencyOf } from "../../../compiler/passes/queries.ts";
+import { dependencyOf, keyPath } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
 import type { Deployment } from "../../../ir/schema.ts";
 import { backedPlacesOf } from "../../../ir/volume-options.ts";
-import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { lossesOf } from "../storage/losses.ts";
 
 const backup =

@@ -1,10 +1,11 @@
 import { isAtLeast } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import { etcdOption } from "../../../view/cluster/commands.ts";
 import { splitAddresses } from "../../../view/cluster/dialled.ts";
 import { hostOf } from "../../../view/cluster/stores.ts";
 import { currentText } from "../../../view/value.ts";
+import { defineFileRule } from "../rule.ts";
 import { hasOnlyServices, sharesLoopback } from "../view-queries.ts";
 
 export const advertisedLoopback = defineFileRule({

@@ -1,6 +1,6 @@
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { get } from "../../../view/node.ts";
 import {
   type Dial,
@@ -15,6 +15,7 @@ import {
 import { currentText } from "../../../view/value.ts";
 import type { Network, View } from "../../../view/view.ts";
 import { yamlOf } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 import { isEmitted } from "../view-queries.ts";
 
 const joined = (lines: Readonly<Record<string, readonly string[]>>): string =>

@@ -1,4 +1,4 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { ofKind, titleOf } from "../../../view/kubernetes/objects.ts";
 import { entriesAt, get, itemsAt, spanOfNode, textAt, type YamlNode } from "../../../view/node.ts";
 import { storeKinds, type View, type Workload } from "../../../view/view.ts";
@@ -14,6 +14,7 @@ import {
   templateOf,
 } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { serversOf } from "../view-queries.ts";
 import { dialsOf } from "./clients.ts";
 

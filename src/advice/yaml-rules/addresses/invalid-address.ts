@@ -3,13 +3,14 @@ import { isReleaseAtLeast, releaseOf } from "../../../catalog/images.ts";
 import { minioChecksHosts } from "../../../catalog/options.ts";
 import { cloudAt } from "../../../catalog/stores/clouds.ts";
 import { isAtLeast } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { type Store, settingOf, storeOf, type Workload } from "../../../view/view.ts";
 import { type Written, writtenAddress } from "../dialled.ts";
 import { portsToDial } from "../listening.ts";
 import type { ViewContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { isSettled, serversOf } from "../view-queries.ts";
 
 const messages = {

@@ -1,7 +1,7 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { clientPort } from "../../../catalog/milvus/roles.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { entriesAt, get, textAt, type YamlNode } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import { settingOf, type View, type Workload } from "../../../view/view.ts";
@@ -9,6 +9,7 @@ import { manifests, object } from "../../rules/yaml-examples.ts";
 import { servesClients } from "../listening.ts";
 import { routesOf } from "../routes.ts";
 import type { ViewContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
 
 const protocol = "nginx.ingress.kubernetes.io/backend-protocol";

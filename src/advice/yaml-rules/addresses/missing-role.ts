@@ -1,10 +1,11 @@
 import { separateCoordinators } from "../../../catalog/milvus/roles.ts";
 import { lineOf } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { flagAt, get } from "../../../view/node.ts";
 import { storeOf } from "../../../view/view.ts";
 import { values } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 import { sharesLoopback } from "../view-queries.ts";
 
 export const missingRole = defineFileRule({

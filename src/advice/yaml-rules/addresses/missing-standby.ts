@@ -1,7 +1,8 @@
 import { hasFeature } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { flagAt } from "../../../view/node.ts";
 import { values } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 
 export const missingStandby = defineFileRule({
   code: "missing-standby",

@@ -1,6 +1,6 @@
 import { findKey, isReadBy, normalizeKey } from "../../../catalog/configuration.ts";
 import { productOf } from "../../../catalog/products.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import { flagAt, get, textAt } from "../../../view/node.ts";
@@ -9,6 +9,7 @@ import { settingOf, storeOf } from "../../../view/view.ts";
 import { manifests, object } from "../../rules/yaml-examples.ts";
 import { writtenAddress } from "../dialled.ts";
 import { nameOf, objectsOf, otherNamespace, podOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 
 export const serviceLinkConflict = defineFileRule({
   code: "service-link-conflict",

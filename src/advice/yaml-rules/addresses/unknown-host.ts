@@ -1,6 +1,6 @@
 import type { Span } from "../../../base/text/source.ts";
 import { familyOf, isSameFamily, productOf } from "../../../catalog/products.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import { splitAddresses } from "../../../view/cluster/dialled.ts";
 import { hostOf } from "../../../view/cluster/stores.ts";
@@ -12,6 +12,7 @@ import { hostMachine } from "../applications/settings.ts";
 import { dialledHosts, writtenAddress } from "../dialled.ts";
 import { nameOf, objectNamed, objectsOf, otherNamespace, podOf, servicesOf } from "../pods.ts";
 import type { ViewContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { didYouMean, hasOnlyServices, serversOf, sharesLoopback } from "../view-queries.ts";
 import { isOpenOnHost } from "./clients.ts";
 import { missedNamespace } from "./services.ts";

@@ -1,10 +1,11 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { ofKind, titleOf } from "../../../view/kubernetes/objects.ts";
 import { get, itemsAt, spanOfNode, textAt } from "../../../view/node.ts";
 import type { Workload } from "../../../view/view.ts";
 import { manifests, object } from "../../rules/yaml-examples.ts";
 import { listeningOf, targetOf } from "../listening.ts";
 import { hasLabels, isWhole, nameOf, objectsOf, servicesOf, templateOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 
 export const unmatchedService = defineFileRule({
   code: "unmatched-service",

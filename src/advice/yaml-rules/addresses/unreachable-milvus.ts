@@ -1,10 +1,10 @@
-import { defineFileRule } from "../../../compiler/passes/rule.ts";
 import { get } from "../../../view/node.ts";
 import type { View, Workload } from "../../../view/view.ts";
 import { applicationFaults, type Fault, faultMessages } from "../applications/faults.ts";
 import { applicationOf, type Client, milvusOf } from "../applications/from-files.ts";
 import { podOf } from "../pods.ts";
 import type { LintContext, SpanReport } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { areConnected, hasOnlyServices } from "../view-queries.ts";
 import { type ClientDial, dialsOf, spanOfVariable, storeDialsOf } from "./clients.ts";
 

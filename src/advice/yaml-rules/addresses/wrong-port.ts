@@ -3,7 +3,7 @@ import { textOfSpan } from "../../../base/text/source.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { roles } from "../../../catalog/milvus/roles.ts";
 import { isLikeMinio } from "../../../catalog/products.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { flagOf } from "../../../view/cluster/commands.ts";
 import { lacksS3 } from "../../../view/cluster/seaweedfs.ts";
 import { hostOf } from "../../../view/cluster/stores.ts";
@@ -15,6 +15,7 @@ import { writtenAddress } from "../dialled.ts";
 import { listeningOf, portsToDial, targetOf } from "../listening.ts";
 import { podOf, servicesOf } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { isSettled, serversOf } from "../view-queries.ts";
 
 export const wrongPort = defineFileRule({

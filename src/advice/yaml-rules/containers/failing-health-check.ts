@@ -8,7 +8,7 @@ import {
 import { releaseOf } from "../../../catalog/images.ts";
 import { familyOf, isLikeMinio } from "../../../catalog/products.ts";
 import { hasFeature } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { variable } from "../../../view/cluster/disks.ts";
 import { get, textAt } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
@@ -16,6 +16,7 @@ import type { Workload } from "../../../view/view.ts";
 import { listeningOf } from "../listening.ts";
 import { podOf } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { idleStores, judgedServices } from "../view-queries.ts";
 import { probesOf } from "./probes.ts";
 

@@ -1,18 +1,19 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { mountOf } from "../../../base/text/posix-paths.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { isAtLeast } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { programOf } from "../../../view/cluster/commands.ts";
 import { configPaths } from "../../../view/cluster/settings.ts";
 import { get } from "../../../view/node.ts";
-import { mountOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import { settingOf } from "../../../view/view.ts";
 import { manifests } from "../../rules/yaml-examples.ts";
 import { podOf } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 
 export const hiddenConfig = defineFileRule({
   code: "hidden-config",

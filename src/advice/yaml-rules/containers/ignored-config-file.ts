@@ -1,18 +1,19 @@
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { hasFeature, stableVersion } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { programOf } from "../../../view/cluster/commands.ts";
 import { belowMilvus, configPaths } from "../../../view/cluster/settings.ts";
 import { ofKind, titleOf } from "../../../view/kubernetes/objects.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import { type Mount, storeOf, type View, type Workload } from "../../../view/view.ts";
 import { isWhole, nameOf, objectsOf, podOf } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 
 /** A YAML file, or a folder whose name promises settings. */
 const forSettings = /\.ya?ml$|^\/etc\/milvus$|milvus\/conf(?:igs?)?$|^\/conf(?:igs?)?$/;

@@ -1,10 +1,11 @@
 import { lacksProgram, originOf } from "../../../catalog/image-traits.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { programOf } from "../../../view/cluster/commands.ts";
 import { get } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Workload } from "../../../view/view.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { bitnamiFault, etcdFault, type Fault, milvusFault, minioFault } from "./faults.ts";
 
 export const invalidCommand = defineFileRule({

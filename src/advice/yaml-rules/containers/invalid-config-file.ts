@@ -2,7 +2,7 @@ import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { findKey } from "../../../catalog/configuration.ts";
 import { etcdDurationKeys, isEtcdFlag } from "../../../catalog/options.ts";
 import { mayHaveNewKeys, stableVersion } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { configPaths } from "../../../view/cluster/settings.ts";
 import { get, itemsAt, textAt } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
@@ -10,6 +10,7 @@ import { type Mount, settingOf, storeOf, type Workload } from "../../../view/vie
 import { manifests, object } from "../../rules/yaml-examples.ts";
 import { containerOf, podOf } from "../pods.ts";
 import type { ViewContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 
 const messages = {
   folder: message`${"path"} will be mounted as a folder instead of a file, because the mount has no \`subPath\``,

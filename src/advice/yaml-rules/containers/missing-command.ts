@@ -2,11 +2,12 @@ import { originOf } from "../../../catalog/image-traits.ts";
 import { commandOf } from "../../../catalog/milvus/roles.ts";
 import { lineOf } from "../../../catalog/version.ts";
 import { isRole } from "../../../compiler/passes/queries.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { get } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import { isWhole, podOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 
 export const missingCommand = defineFileRule({
   code: "missing-command",

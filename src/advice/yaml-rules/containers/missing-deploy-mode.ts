@@ -1,9 +1,10 @@
 import { releaseOf } from "../../../catalog/images.ts";
 import { hasFeature } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { variable } from "../../../view/cluster/disks.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { settingOf, storeOf } from "../../../view/view.ts";
+import { defineFileRule } from "../rule.ts";
 import { likelyVersion } from "../view-queries.ts";
 
 const embedded = [

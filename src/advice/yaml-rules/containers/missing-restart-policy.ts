@@ -1,5 +1,6 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { currentText } from "../../../view/value.ts";
+import { defineFileRule } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
 
 export const missingRestartPolicy = defineFileRule({

@@ -1,8 +1,9 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { textAt } from "../../../view/node.ts";
 import type { View, Workload } from "../../../view/view.ts";
 import { manifests } from "../../rules/yaml-examples.ts";
 import { isWhole } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
 
 export const overlappingUpdate = defineFileRule({

@@ -1,5 +1,6 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { manifests } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
 import { probesOf } from "./probes.ts";
 

@@ -1,10 +1,11 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { programOf } from "../../../view/cluster/commands.ts";
 import { currentText, type Value } from "../../../view/value.ts";
 import { manifests } from "../../rules/yaml-examples.ts";
 import { podOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 
 const exampleFor = (first: string): string =>
   manifests(

@@ -1,12 +1,13 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { etcdOption, programOf } from "../../../view/cluster/commands.ts";
 import { titleOf } from "../../../view/kubernetes/objects.ts";
 import { flagAt, get, textAt, type YamlNode } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import type { View, Workload } from "../../../view/view.ts";
 import { containerOf, objectNamed } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 import { serversOf } from "../view-queries.ts";
 
 export const unjoinedReplicas = defineFileRule({

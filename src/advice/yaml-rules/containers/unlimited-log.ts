@@ -1,6 +1,7 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { get, textAt } from "../../../view/node.ts";
 import type { Workload } from "../../../view/view.ts";
+import { defineFileRule } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
 
 const limit = "logging: { options: { max-size: 50m } }";

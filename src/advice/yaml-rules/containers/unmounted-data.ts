@@ -6,9 +6,9 @@
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { oneLine } from "../../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { isWithin, mountOf, placeOf } from "../../../base/text/posix-paths.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { isLasting } from "../../../view/cluster/disks.ts";
-import { isWithin, mountOf, placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import {
   type Disk,
@@ -20,6 +20,7 @@ import {
   type Workload,
 } from "../../../view/view.ts";
 import type { LintContext, SpanReport } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 
 const contents = { metadata: "metadata", objects: "data files", queue: "queued messages" };
 

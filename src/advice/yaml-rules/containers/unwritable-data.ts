@@ -1,14 +1,15 @@
+import { isWithin, mountOf } from "../../../base/text/posix-paths.ts";
 import { attuData, hasDatabase } from "../../../catalog/components/attu.ts";
 import { bitnamiUser, originOf } from "../../../catalog/image-traits.ts";
 import { lineOf } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
-import { isWithin, mountOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Mount, View, Workload } from "../../../view/view.ts";
 import { containerOf, nameOf, objectNamed, objectsOf, podOf, runAsUser } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { isForOpenShift, likelyVersion } from "../view-queries.ts";
 
 export const unwritableData = defineFileRule({

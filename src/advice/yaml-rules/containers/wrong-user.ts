@@ -1,9 +1,10 @@
 import { originOf } from "../../../catalog/image-traits.ts";
 import { lineOf } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { flagAt, get, itemsAt, textAt } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import { runAsUser, securityOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 import { isForOpenShift } from "../view-queries.ts";
 
 export const wrongUser = defineFileRule({

@@ -1,5 +1,5 @@
-import { defineFileRule } from "../../../compiler/passes/rule.ts";
 import { resource } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 import { isOn, messages, reportTraps, type Trap } from "./traps.ts";
 
 const traps: readonly Trap[] = [

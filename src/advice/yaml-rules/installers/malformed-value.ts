@@ -3,7 +3,6 @@ import {
   reservedPrefix,
   unquotedTexts,
 } from "../../../catalog/charts/traps.ts";
-import { defineFileRule } from "../../../compiler/passes/rule.ts";
 import { parseQuantity } from "../../../ir/quantity.ts";
 import { isQuoted, type Section } from "../../../view/kubernetes/section.ts";
 import { isEmpty } from "../../../view/kubernetes/unread-keys.ts";
@@ -11,6 +10,7 @@ import { flagAt, get } from "../../../view/node.ts";
 import { storeOf } from "../../../view/view.ts";
 import { values } from "../../rules/yaml-examples.ts";
 import type { ViewContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { quoteHelp } from "../view-queries.ts";
 import {
   type Found,

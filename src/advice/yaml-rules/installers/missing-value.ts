@@ -1,11 +1,11 @@
 import { isSiloImage, siloKeys } from "../../../catalog/charts/silo.ts";
 import { brokerKeys, objectKeys } from "../../../catalog/charts/traps.ts";
 import { objectApiAt } from "../../../catalog/stores/clouds.ts";
-import { defineFileRule } from "../../../compiler/passes/rule.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import { flagAt, get, itemsAt, type YamlNode } from "../../../view/node.ts";
 import { values } from "../../rules/yaml-examples.ts";
 import { nameOf, objectNamed, objectsOf, otherNamespace } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 import { isEmitted } from "../view-queries.ts";
 import { versionTraps } from "./operator-traps.ts";
 import { type Found, isOn, messages, reportTraps, setting, type Trap } from "./traps.ts";

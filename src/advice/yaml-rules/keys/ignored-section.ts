@@ -1,12 +1,12 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { isDataField } from "../../../catalog/charts/data-fields.ts";
-import { defineFileRule } from "../../../compiler/passes/rule.ts";
 import { get } from "../../../view/node.ts";
 import { values } from "../../rules/yaml-examples.ts";
 import { inResource, inSubcharts } from "../installers/ignored-fields.ts";
 import { inValues } from "../installers/ignored-values.ts";
 import { messages, reportTraps, type Trap } from "../installers/traps.ts";
+import { defineFileRule } from "../rule.ts";
 
 function trapsOf(reader: string): readonly Trap[] {
   return [...inValues, ...inSubcharts, ...inResource].map(({ says, ...trap }) => ({

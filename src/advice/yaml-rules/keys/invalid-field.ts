@@ -1,8 +1,9 @@
 import { listed, listedWithOr } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { get, spanOfNode, textAt, type YamlNode } from "../../../view/node.ts";
 import type { LintContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { didYouMean, quoteHelp } from "../view-queries.ts";
 import { composeProblems } from "./compose-problems.ts";
 import { isForeign, type Walked, walked } from "./fields.ts";

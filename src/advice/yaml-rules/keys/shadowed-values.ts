@@ -1,5 +1,6 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
+import { defineFileRule } from "../rule.ts";
 
 const application = (helm: string) => `apiVersion: argoproj.io/v1alpha1
 kind: Application

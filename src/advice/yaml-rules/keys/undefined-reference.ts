@@ -1,6 +1,6 @@
 import { listed } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { redefinitionsOf } from "../../../view/includes.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import type { YamlNode } from "../../../view/node.ts";
@@ -10,6 +10,7 @@ import { loadYaml } from "../../../view/yaml.ts";
 import { yamlOf } from "../../rules/yaml-examples.ts";
 import { isWhole, nameOf, objectsOf, otherNamespace, podOf, templateOf } from "../pods.ts";
 import type { ViewContext } from "../rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { didYouMean, isEmitted } from "../view-queries.ts";
 import { isVariable } from "./fields.ts";
 import { nodesAt } from "./nodes-at.ts";

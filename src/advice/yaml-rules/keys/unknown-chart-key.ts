@@ -1,9 +1,10 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { isDataField } from "../../../catalog/charts/data-fields.ts";
 import { chartNamed, lastKnownChartBefore } from "../../../catalog/charts/index.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import type { View } from "../../../view/view.ts";
 import { values } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 
 /** zilliztech/milvus-operator docs/design/nonroot-dynamic-config.md. */
 const mayBeSilo =

@@ -2,7 +2,8 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { isDataField } from "../../../catalog/charts/data-fields.ts";
 import { isUnknownPatch } from "../../../catalog/version.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { isForeign, type Typed, walked } from "./fields.ts";
 
 /** Fields of another format, which people carry over. */

@@ -2,10 +2,11 @@ import { offSince } from "../../../catalog/charts/traps.ts";
 import { normalizeKey } from "../../../catalog/configuration.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { findUnsafeLogStore } from "../../../catalog/stores/woodpecker-log.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { get } from "../../../view/node.ts";
 import { storeOf } from "../../../view/view.ts";
 import { values } from "../../rules/yaml-examples.ts";
+import { defineFileRule } from "../rule.ts";
 
 export const unusedStore = defineFileRule({
   code: "unused-store",

@@ -1,7 +1,8 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Workload } from "../../../view/view.ts";
 import { dialsOf } from "../addresses/clients.ts";
+import { defineFileRule } from "../rule.ts";
 
 const application = ["image: example/app:1", "MILVUS_URI: http://standalone:19530"];
 

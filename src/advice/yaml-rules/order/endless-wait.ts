@@ -1,9 +1,10 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import { itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { manifests, object } from "../../rules/yaml-examples.ts";
 import { awaitedBy, missedNamespace } from "../addresses/services.ts";
 import { nameOf, objectsOf, servicesOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 
 const waitingFor = (address: string): string =>
   manifests(

@@ -1,6 +1,7 @@
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
 import { get } from "../../../view/node.ts";
 import { podOf } from "../pods.ts";
+import { defineFileRule } from "../rule.ts";
 import { lackOf } from "../view-queries.ts";
 
 export const missingHealthCheck = defineFileRule({

@@ -1,5 +1,6 @@
 import { listed } from "../../../base/text/lists.ts";
-import { defineFileRule, message } from "../../../compiler/passes/rule.ts";
+import { message } from "../../../compiler/passes/rule.ts";
+import { defineFileRule } from "../rule.ts";
 import { namesOf, serversOf } from "../view-queries.ts";
 
 export const unorderedStart = defineFileRule({

@@ -1,9 +1,8 @@
-import { isSamePlace } from "../../../advice/rules/storage/sharing.ts";
 import type { IrPath, Resolved } from "../../../ir/origins.ts";
 import { comparePlacements, placementOf } from "../../../ir/placement.ts";
 import type { Deployment, TargetSetting } from "../../../ir/schema.ts";
 import { kubernetesSettingsOf } from "../../../ir/target-settings.ts";
-import { bothNames, isKubernetes } from "../queries.ts";
+import { bothNames, isKubernetes, isSamePlace } from "../queries.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 
 const cluster = (name: string, host: string) =>

@@ -1,5 +1,4 @@
 import { textOfSpan } from "../../../base/text/source.ts";
-import { get } from "../../../view/node.ts";
 import { append } from "../fixes.ts";
 import { networksOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -33,19 +32,5 @@ export const isolatedComponent = defineRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Remove `network_mode`.",
-    examples: {
-      wrong: { etcd: "network_mode: none" },
-      right: {},
-    },
-    check({ servers, report }) {
-      for (const { name, component, node } of servers) {
-        const mode = get(node, "network_mode");
-        if (mode?.value === "none")
-          report("nowhere", { at: mode.at, component, params: { component: name } });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

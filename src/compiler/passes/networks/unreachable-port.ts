@@ -1,5 +1,3 @@
-import { yamlOf } from "../../../advice/rules/yaml-examples.ts";
-import { judgedServices } from "../../../advice/yaml-rules/view-queries.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import { fixAt, writeWithin } from "../fixes.ts";
 import { laterFirst, listed, networksOf } from "../queries.ts";
@@ -47,39 +45,5 @@ export const unreachablePort = defineRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Add the service to a network that isn't internal, or remove `ports`.",
-    examples: {
-      wrong: withNetwork(true),
-      right: withNetwork(false),
-    },
-    check(context) {
-      for (const {
-        name,
-        component,
-        networks,
-        ports: [port],
-      } of judgedServices(context)) {
-        if (
-          port === undefined ||
-          networks.length === 0 ||
-          !networks.every(({ isInternal }) => isInternal)
-        )
-          continue;
-        const params = { component: name, networks: networks.map(({ key }) => key).join(", ") };
-        // Only a warning, because the containers start and reach each other.
-        context.report(networks.length > 1 ? "several" : "one", {
-          at: port.at,
-          component,
-          params,
-          severity: "warning",
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
-
-function withNetwork(isInternal: boolean): string {
-  return `${yamlOf({ standalone: "ports: [19530:19530]" })}networks:\n  default: { internal: ${isInternal} }\n`;
-}

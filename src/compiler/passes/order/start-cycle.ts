@@ -1,10 +1,7 @@
-import type { LintContext } from "../../../advice/yaml-rules/rule.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { findAwaitedProcesses } from "../../../catalog/milvus/waits.ts";
 import { lineOf, lines } from "../../../catalog/version.ts";
 import { waitPath } from "../../../ir/origins.ts";
-import { get, textAt } from "../../../view/node.ts";
-import type { Wait, Workload } from "../../../view/view.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { findCycles, type Step } from "./cycles.ts";
@@ -42,19 +39,11 @@ export const startCycle = defineRule({
     for (const cycle of findCycles(sortByBlame([...steps, ...inside])))
       report("cycle", describeCycle(cycle, "after"));
   },
-  yaml: {
-    via: "view",
-    harm: "start",
-    examples: { wrong: { etcd: "depends_on: [standalone]" }, right: {} },
-    check(context) {
-      for (const cycle of findCycles(sortByBlame(listWaitsInFiles(context))))
-        context.report("cycle", describeCycle(cycle, "depends_on"));
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** Without a version, only the waits count that all series with these roles have. */
-function listWaitsInMilvus(
+export function listWaitsInMilvus(
   processes: readonly { readonly name: string; readonly role: string }[],
   version: string | undefined,
 ): readonly Step[] {
@@ -73,40 +62,8 @@ function listWaitsInMilvus(
   );
 }
 
-function listWaitsInFiles({ view, version }: LintContext): readonly Step[] {
-  const services = [...view.workloads, ...view.neighbours].filter(({ count }) => count > 0);
-  const roles = view.workloads.filter(({ product, count }) => product === "milvus" && count > 0);
-
-  const steps = services.flatMap((service) =>
-    (service.waitsFor ?? []).map(
-      (wait): Step => ({
-        waiter: service.name,
-        awaited: [wait.workload],
-        needsOnlyStart: !needsReadyRole(service, wait, roles),
-        origin: "written",
-        at: wait.at,
-      }),
-    ),
-  );
-  // Milvus needs its stores, so the wait of a store for a role is the mistake. The roles come last.
-  const isOfRole = ({ waiter }: Step) => Number(roles.some(({ name }) => name === waiter));
-  steps.sort((a, b) => isOfRole(a) - isOfRole(b));
-
-  const processes = roles.map(({ name, component }) => ({ name, role: component }));
-  return [...steps, ...listWaitsInMilvus(processes, version)];
-}
-
-/** A check of an open port, or of /livez, passes while the role still waits. Compose gives up an optional wait. */
-function needsReadyRole(waiter: Workload, wait: Wait, roles: readonly Workload[]): boolean {
-  const isOptional = textAt(waiter.node, "depends_on", wait.workload, "required") === "false";
-  const role = roles.find(({ name }) => name === wait.workload);
-  if (wait.until !== "healthy" || isOptional || !role?.hasHealthCheck) return false;
-
-  return /\/health/.test(String(get(role.node, "healthcheck", "test")?.value));
-}
-
 /** Moves to the end the written steps that repeat a wait which exists anyway: removing them ends no cycle. */
-function sortByBlame(steps: readonly Step[]): readonly Step[] {
+export function sortByBlame(steps: readonly Step[]): readonly Step[] {
   const fixed = steps.filter(({ origin }) => origin !== "written");
   const isRepeated = ({ waiter, awaited, origin }: Step): boolean =>
     origin === "written" &&
@@ -114,7 +71,7 @@ function sortByBlame(steps: readonly Step[]): readonly Step[] {
   return [...steps.filter((step) => !isRepeated(step)), ...steps.filter(isRepeated)];
 }
 
-function describeCycle(cycle: readonly Step[], keyword: string) {
+export function describeCycle(cycle: readonly Step[], keyword: string) {
   const [first] = cycle as [Step];
   const names = [...cycle, first].map(({ waiter }) => waiter);
 

@@ -1,4 +1,3 @@
-import { hostPorts } from "../../../advice/yaml-rules/view-queries.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { publicationPath, type Resolved } from "../../../ir/origins.ts";
 import {
@@ -9,7 +8,6 @@ import {
 } from "../../../ir/placement.ts";
 import { isFixedPort } from "../../../ir/queries.ts";
 import type { Publication } from "../../../ir/schema.ts";
-import { currentText } from "../../../view/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
 import { isForCompose } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
@@ -86,32 +84,7 @@ export const duplicateHostPort = defineWorkspaceRule({
       }
     }
   },
-  yaml: {
-    via: "view",
-    harm: "start",
-    examples: {
-      wrong: { standalone: "ports: [19530:19530]", minio: "ports: [127.0.0.1:19530:9000]" },
-      right: { standalone: "ports: [19530:19530]" },
-    },
-    check(context) {
-      for (const { workload, port, rival } of hostPorts(context)) {
-        if (rival === undefined) continue;
-        context.report("inFile", {
-          at: rival.port.at,
-          params: {
-            one: workload.name,
-            other: rival.workload.name,
-            port: currentText(port.published),
-          },
-          see: [{ span: port.at, message: "also published here" }],
-          // The shell may give a variable another value.
-          severity: [port, rival.port].every((one) => one.published?.kind === "known")
-            ? "error"
-            : "warning",
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** Each cluster has its own `.env`, which may give a variable another port than its default. */

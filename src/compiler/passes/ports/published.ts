@@ -2,7 +2,7 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
-import type { Resolved } from "../../../ir/origins.ts";
+import { type IrPath, publicationPath, type Resolved } from "../../../ir/origins.ts";
 import { dependencyOf } from "../../../ir/queries.ts";
 import { endText, exposuresOf, type Listener, type ReachTable } from "../../../ir/reach.ts";
 import type { Publication } from "../../../ir/schema.ts";
@@ -92,4 +92,36 @@ function readPublished(
   });
   const obstacle = "clients inside Kubernetes would lose access to the port too";
   return { ...port, advice: { help, fixes: isNarrowed ? [] : [guarded(close, { obstacle })] } };
+}
+
+/**
+ * Whoever closes a side port should not think that the cluster is closed. Only one finding gets this label: that of
+ * the metrics port, or else the first.
+ */
+export function clientPortLabels(
+  context: Pick<DeploymentContext<never>, "deployment" | "written" | "tables">,
+  sidePort: Publication,
+): readonly { at: IrPath; message: string }[] {
+  const { deployment, written } = context;
+  const open = deployment.publications.filter(isOpen);
+  const client = findOpenClientPort(context);
+  const others = open.filter(({ component }) => component !== client?.component);
+  const metrics = open.find(
+    ({ component, endpoint }) => component === client?.component && endpoint === "metrics",
+  );
+  if (client === undefined || sidePort !== (metrics ?? others[0])) return [];
+
+  const at = publicationPath(client);
+  const isGuarded = deployment.authorization || deployment.tls === "mutual";
+  const message = `port ${client.port} is open too, and lets anyone access every collection without authentication`;
+  return isGuarded || written(at) === undefined ? [] : [{ at, message }];
+}
+
+/** Returns the publication of the client port, if a target lets everybody reach it. */
+export function findOpenClientPort(
+  context: Pick<DeploymentContext<never>, "deployment" | "tables">,
+): Publication | undefined {
+  return findPublished(context, "client").find(
+    ({ listener, isNarrowed }) => listener.endpoint === "client" && !isNarrowed,
+  )?.publication;
 }

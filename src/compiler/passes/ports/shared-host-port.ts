@@ -1,8 +1,6 @@
-import { hostPorts } from "../../../advice/yaml-rules/view-queries.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { publicationPath } from "../../../ir/origins.ts";
 import type { Component, Deployment, Publication } from "../../../ir/schema.ts";
-import { currentText } from "../../../view/value.ts";
 import { remove } from "../fixes.ts";
 import { isForCompose, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -34,40 +32,7 @@ export const sharedHostPort = defineRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    harm: "start",
-    help: "Put a load balancer in front of the replicas, and publish its port instead.",
-    examples: {
-      wrong: {
-        attu: [
-          "image: zilliz/attu:v2.6.3",
-          "MILVUS_URL: standalone:19530",
-          "ports: [127.0.0.1:8000:3000]",
-          "deploy: { replicas: 2 }",
-        ],
-      },
-      right: {
-        attu: [
-          "image: zilliz/attu:v2.6.3",
-          "MILVUS_URL: standalone:19530",
-          "ports: [127.0.0.1:8000:3000]",
-        ],
-      },
-    },
-    check(context) {
-      for (const { workload, port, rival } of hostPorts(context)) {
-        const { name, count } = workload;
-        if (rival !== undefined || count < 2) continue;
-        // Only a warning, because Swarm balances such a port.
-        context.report("inFile", {
-          at: port.at,
-          params: { count, name, port: currentText(port.published) },
-          severity: "warning",
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });
 
 /** Whether several members are behind the port and clients need a specific one. */

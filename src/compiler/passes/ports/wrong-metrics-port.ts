@@ -1,7 +1,3 @@
-import { probesOf } from "../../../advice/yaml-rules/containers/probes.ts";
-import { metricsPort } from "../../../catalog/milvus/roles.ts";
-import { variable } from "../../../view/cluster/disks.ts";
-import { resolvedOf } from "../../../view/value.ts";
 import { remove } from "../fixes.ts";
 import { literalOf, milvusComponents, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -32,33 +28,5 @@ export const wrongMetricsPort = defineRule({
       });
     }
   },
-  yaml: {
-    via: "view",
-    help: "Remove the variable, or change the health checks to use the same port.",
-    examples: {
-      wrong: { standalone: "METRICS_PORT: 9095" },
-      right: { standalone: "METRICS_PORT: 9091" },
-    },
-    check({ roles, report }) {
-      for (const role of roles) {
-        const value = variable(role, "METRICS_PORT");
-        const written = resolvedOf(value) ?? "";
-        // An installer's probes use the usual port.
-        const ports = role.isInstalled ? [metricsPort] : probesOf(role).map(({ port }) => port);
-        if (
-          !value?.at ||
-          !/^\d+$/.test(written) ||
-          Number(written) === metricsPort ||
-          !ports.includes(metricsPort)
-        )
-          continue;
-        report("moved", {
-          at: value.at,
-          component: role.component,
-          params: { component: role.name, written, port: metricsPort },
-          severity: "warning",
-        });
-      }
-    },
-  },
+  yaml: { via: "yaml-rules" },
 });

@@ -3,8 +3,8 @@
 import { checkFileName } from "../../../../targets/compose/names.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { isCheckFile } from "../../../view/cluster/data-check.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { hostPath, isMilvus } from "../../cluster/docker/containers.ts";
 import { isFromHere, locateProject } from "../../cluster/docker/locate.ts";
 import { type Inspected, isOneOff } from "../../cluster/docker/objects.ts";

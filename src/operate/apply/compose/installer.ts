@@ -3,6 +3,7 @@
 import { layOut } from "../../../../targets/compose/layout.ts";
 import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
+import { isSetIn } from "../../../view/project/env-files.ts";
 import { readCrashLines } from "../../cluster/crash-log.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { isOneOff, projectLabel } from "../../cluster/docker/objects.ts";
@@ -174,7 +175,7 @@ function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
   const steps = listMissingInputs(layOut(resolved.deployment), {
     folder,
     includedBy: view.includer,
-    variables: files.loaded[".env"]?.text,
+    isSet: (name) => isSetIn(files.loaded[".env"]?.text, name),
     exists,
   });
   if (steps.length === 0) return [];

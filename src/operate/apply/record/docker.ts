@@ -4,10 +4,10 @@
  */
 
 import type { Host } from "../../../base/host/host.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { releaseOf } from "../../../catalog/images.ts";
 import { dockerLabelsOf } from "../../../ir/target-settings.ts";
 import { identify } from "../../../view/cluster/commands.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { known } from "../../../view/value.ts";
 import { printCommand } from "../../cluster/advice.ts";
 import { containerOf, isMilvus } from "../../cluster/docker/containers.ts";

@@ -1,8 +1,8 @@
 /** Makes the next record out of the last one. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { compareVersions } from "../../../catalog/version.ts";
-import { isWithin } from "../../../view/paths.ts";
 import type { OwnData } from "../installer.ts";
 import { type DataRecord, type DiskSummary, recordFormat, type Summary } from "./format.ts";
 import { listDisks, listPlaces, type Survey } from "./records.ts";

@@ -2,9 +2,10 @@
 
 import { nameSecretVariables, required } from "../../../../targets/compose/text.ts";
 import { fieldsOf } from "../../../base/fields.ts";
+import { envFileOf } from "../../../catalog/compose-files.ts";
 import { loginIn, partsOf } from "../../../ir/queries.ts";
 import type { Template } from "../../../ir/schema.ts";
-import { envFileOf, isSetIn } from "../../../view/project/env-files.ts";
+import { isSetIn } from "../../../view/project/env-files.ts";
 import { type Inspected, isOneOff, labelOf, projectLabel } from "../../cluster/docker/objects.ts";
 import { type Project, readServices } from "../../cluster/docker/project.ts";
 import type { Refusal } from "../installer.ts";

@@ -4,9 +4,10 @@ import { nameSecretVariables } from "../../../../targets/compose/text.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
+import { envFileOf } from "../../../catalog/compose-files.ts";
 import { listSecretVariables } from "../../../review/guard/secret-files.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
-import { envFileOf, isSetIn, valueIn } from "../../../view/project/env-files.ts";
+import { isSetIn, valueIn } from "../../../view/project/env-files.ts";
 import { variableNamesOf } from "../../../view/value.ts";
 import type { Workload } from "../../../view/view.ts";
 import {

@@ -2,7 +2,7 @@
 
 import { isSame } from "../../../base/fields.ts";
 import type { Machine } from "../../../base/host/machine.ts";
-import { isWithin } from "../../../view/paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import type { Container } from "../observations/observations.ts";
 import { timeOf } from "../session.ts";
 import { identityOf } from "../system.ts";

@@ -3,10 +3,10 @@
 import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { type Host, UsageError } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { Resolved } from "../../../ir/origins.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import {
   ambiguity,

@@ -6,7 +6,7 @@
 import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Paths } from "../../../base/host/host.ts";
 import type { Machine } from "../../../base/host/machine.ts";
-import { isWithin } from "../../../view/paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { containerOf, hostPath, isMilvus, projectOrContainerName } from "./containers.ts";
 import { type Inspected, labelOf } from "./objects.ts";
 import { hasLostFiles, isFromCheckout, listComposeFiles } from "./origin.ts";

@@ -4,9 +4,9 @@
  */
 
 import { fieldsOf, isSame, listOf, without } from "../../../base/fields.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { isCheckMount } from "../../../view/cluster/data-check.ts";
 import { fileOf, get, itemsAt } from "../../../view/node.ts";
-import { normalPath } from "../../../view/paths.ts";
 import { type Environment, interpolate } from "../../../view/project/variables.ts";
 import { reader } from "../../../view/readers/compose/reader.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";

@@ -8,9 +8,9 @@ import type {
   Milvus,
 } from "../../../advice/yaml-rules/applications/settings.ts";
 import { once } from "../../../base/text/once.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { clientPort, metricsPort, restPort } from "../../../catalog/milvus/roles.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
-import { normalPath } from "../../../view/paths.ts";
 import { reader } from "../../../view/readers/compose/reader.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import type { Given, View, Workload } from "../../../view/view.ts";

@@ -1,6 +1,7 @@
 /** What the procedures for Compose share: services and their mounts. */
 
 import { composeCommand } from "../../../base/text/compose.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
 import { hasMinioClient } from "../../../catalog/image-traits.ts";
 import { imageOf } from "../../../catalog/images.ts";
@@ -10,7 +11,6 @@ import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 import { nameInProgram } from "../../../view/groups.ts";
 import { get } from "../../../view/node.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Mount, View, Workload } from "../../../view/view.ts";
 

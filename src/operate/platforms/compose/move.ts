@@ -1,6 +1,7 @@
 /** Decides what a change of a Compose project must copy, and whether one run of commands can do that. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import { declarationsOf } from "../../../review/changes/kinds/compose-volumes.ts";
 import type { ClusterView, Comparison } from "../../../review/changes/pair.ts";
@@ -15,7 +16,6 @@ import {
 } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { describeMissingMigration } from "../../../review/changes/stores.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Store } from "../../../view/view.ts";
 import { type ContentCopy, contentCopyFor } from "../../scripts/contents.ts";

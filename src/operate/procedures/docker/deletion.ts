@@ -1,6 +1,6 @@
 /** DELETES the rollback copies of a Compose project, and the old data of its migrations. */
 
-import { isWithin } from "../../../view/paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import type { Copy } from "../../apply/procedures/state.ts";
 import type { Volume } from "../../cluster/docker/objects.ts";
 import type { Project } from "../../cluster/docker/project.ts";

@@ -1,7 +1,7 @@
 /** Makes sure that a migration on Compose only writes to locations that contain nobody's data. */
 
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { shellWord } from "../../../base/text/shell.ts";
-import { isWithin } from "../../../view/paths.ts";
 import { labelOf } from "../../cluster/docker/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
 import {

@@ -1,10 +1,10 @@
 /** Changes that cut a neighbour off from its data. A neighbour is another service in Milvus' Compose project. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { type Level, printPath } from "../../../compiler/syntax/edit.ts";
 import { onlySleeps } from "../../../view/cluster/commands.ts";
 import { get, type YamlFile } from "../../../view/node.ts";
-import { normalPath } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Mount, View, Workload } from "../../../view/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";

@@ -1,6 +1,7 @@
 /** Completes the exact statements to a program: the own values, what it omits, and the findings that it accepts. */
 
 import { printYaml } from "../../../../targets/shared/yaml.ts";
+import * as adviser from "../../../advice/adviser.ts";
 import { rules } from "../../../advice/rules/index.ts";
 import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
@@ -147,6 +148,7 @@ function compiled(
 ): Program {
   const source = formatted(joinCluster(cluster, name).source);
   const resolution = resolve([source], {
+    adviser,
     load: () => ownFile ?? { problem: "missing", text: "" },
     knownCodes: [...rules.map(({ code }) => code), "invalid-version"],
     readValues: readOwnValues,

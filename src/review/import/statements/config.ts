@@ -1,6 +1,6 @@
 /** `config`, `authorization` and `tls`: Milvus' configuration, without what the program gives anyway. */
 
-import { installedRoutes } from "../../../advice/rules/security/open-client-port.ts";
+import { installedRoutes } from "../../../advice/yaml-rules/security/open-client-port.ts";
 import type { Span } from "../../../base/text/source.ts";
 import type { Product, SelectedDependency } from "../../../catalog/catalog.ts";
 import { hasOpenSetupForm } from "../../../catalog/components/attu.ts";

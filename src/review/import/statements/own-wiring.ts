@@ -1,9 +1,9 @@
 /** Variables that a program usually sets by itself, and that an imported Compose file must keep. */
 
+import { isWithin, normalPath } from "../../../base/text/posix-paths.ts";
 import { environmentName } from "../../../catalog/configuration.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { entriesAt, get, itemsAt, textAt } from "../../../view/node.ts";
-import { isWithin, normalPath } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { type Mount, settingOf, storeOf, type Workload } from "../../../view/view.ts";
 import type { Draft } from "../draft.ts";

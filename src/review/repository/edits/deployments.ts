@@ -4,7 +4,7 @@
  * (the code that understands a format such as Helm values) has already compared them.
  */
 
-import { isEdited, readStamp } from "../../../../targets/shared/stamp.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Notice } from "../../../base/diagnostics/notice.ts";
 import { isSame } from "../../../base/fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
@@ -16,6 +16,7 @@ import { sideOf } from "../../changes/files/snapshot.ts";
 import { minWeight } from "../../changes/harmless.ts";
 import type { Change } from "../../changes/kind.ts";
 import { editsOfObject } from "../../changes/releases/edits.ts";
+import { isEdited } from "../../edited.ts";
 import type { Tree } from "../files/tree.ts";
 import type { InputEntry } from "../inputs/input.ts";
 import { editedOutputs, inputsOf, outputInput } from "../inputs/inputs.ts";

@@ -1,10 +1,11 @@
 /** Collects all inputs (see input.ts) of a subject, which is the old or the new version of one deployment. */
 
-import { isEdited, readStamp } from "../../../../targets/shared/stamp.ts";
+import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { mentionsMilvus } from "../../../view/find/signs.ts";
 import { isObject } from "../../../view/kubernetes/objects.ts";
 import { leavesIn } from "../../../view/leaves.ts";
 import { itemsAt, textAt } from "../../../view/node.ts";
+import { isEdited } from "../../edited.ts";
 import type { Tree } from "../files/tree.ts";
 import { dockerfileName } from "../files/walk.ts";
 import { chartInputs } from "./charts.ts";

@@ -4,9 +4,9 @@
  */
 
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
 import { type Entry, entriesAt, listNode, mapNode, textAt, type YamlNode } from "../../node.ts";
-import { normalPath } from "../../paths.ts";
 import { type Environment, readVariables } from "../../project/variables.ts";
 import { currentText } from "../../value.ts";
 import type { Given } from "../../view.ts";

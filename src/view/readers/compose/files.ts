@@ -4,10 +4,10 @@
  */
 
 import { once } from "../../../base/text/once.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { mainNames, overrideNames } from "../../../catalog/compose-files.ts";
 import { get, spanOfNode, type YamlNode } from "../../node.ts";
-import { normalPath } from "../../paths.ts";
 import { type Environment, readVariables } from "../../project/variables.ts";
 import { currentText, known, resolvedOf } from "../../value.ts";
 import type { Given, Unread } from "../../view.ts";

@@ -1,6 +1,7 @@
 /** The kinds of values that have several spellings in a Compose file. canonical.ts says which field has which. */
 
 import { type Fields, fieldsOf, listOf } from "../../../base/fields.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { formatDuration, parseDuration } from "../../../ir/quantity.ts";
 import { splitWords } from "../../cluster/commands.ts";
 import {
@@ -12,7 +13,6 @@ import {
   textAt,
   type YamlNode,
 } from "../../node.ts";
-import { normalPath } from "../../paths.ts";
 import { splitAtColons } from "../../project/variables.ts";
 import { currentText, known } from "../../value.ts";
 import { hostPath, isFolderMount, longMount } from "./mounts.ts";

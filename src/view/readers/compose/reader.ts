@@ -6,6 +6,7 @@ import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { type Load, type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import { mainNames, overrideNames } from "../../../catalog/compose-files.ts";
 import { productOf } from "../../../catalog/products.ts";
+import type { Spelled } from "../../../ir/origins.ts";
 import { isComposePart, serviceLabel } from "../../../ir/service-names.ts";
 import { findCluster } from "../../cluster/cluster.ts";
 import { mountedLayers } from "../../cluster/settings.ts";
@@ -14,7 +15,7 @@ import { entriesAt, get, itemsAt, mapNode, type YamlFile, type YamlNode } from "
 import { type Environment, readVariables } from "../../project/variables.ts";
 import { checkShape } from "../../shape.ts";
 import { currentText, known, resolvedOf } from "../../value.ts";
-import type { Disk, Given, Mount, Reader, Spelled, Unread, View, Workload } from "../../view.ts";
+import type { Disk, Given, Mount, Reader, Unread, View, Workload } from "../../view.ts";
 import { loadYaml } from "../../yaml.ts";
 import { readAmendments } from "./amendments.ts";
 import { othersOf } from "./definition.ts";

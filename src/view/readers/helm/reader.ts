@@ -12,6 +12,7 @@ import {
 } from "../../../catalog/charts/index.ts";
 import { compareVersions, findLine, lineNamed, lines } from "../../../catalog/version.ts";
 import { gitOpsToolIn, wrapperFiles } from "../../../ir/gitops.ts";
+import type { Spelled } from "../../../ir/origins.ts";
 import { passwordsFileIn } from "../../../ir/own-values.ts";
 import { catalogVersion, findCluster, versionOf } from "../../cluster/cluster.ts";
 import { withMounted } from "../../kubernetes/mounts.ts";
@@ -37,7 +38,7 @@ import {
 } from "../../node.ts";
 import { checkShape, fields, list, scalar } from "../../shape.ts";
 import { known, unknown, type Value } from "../../value.ts";
-import type { Given, Ignored, Reader, Spelled, Unread, View, Workload } from "../../view.ts";
+import type { Given, Ignored, Reader, Unread, View, Workload } from "../../view.ts";
 import {
   documentsIn,
   fromComments,

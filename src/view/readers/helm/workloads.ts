@@ -1,4 +1,6 @@
 /** What the Milvus chart deploys for a set of values (zilliztech/milvus-helm charts/milvus/templates). */
+
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { groupsKey } from "../../../catalog/charts/groups.ts";
 import { groupVariable } from "../../../ir/groups.ts";
 import { plainWorkload } from "../../cluster/cluster.ts";
@@ -11,7 +13,6 @@ import { isRollingStrategy } from "../../kubernetes/strategy.ts";
 import { fullName, imageOf, persistence, subchartWorkload } from "../../kubernetes/subcharts.ts";
 import { variablesOf } from "../../kubernetes/variables.ts";
 import { itemsAt, textAt } from "../../node.ts";
-import { normalPath } from "../../paths.ts";
 import { joined, known, type Value } from "../../value.ts";
 import type { Group, Mount, Port, Workload } from "../../view.ts";
 

@@ -2,6 +2,7 @@
 import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import { fieldsOf } from "../../../base/fields.ts";
 import { spanOf } from "../../../base/text/source.ts";
+import type { Spelled } from "../../../ir/origins.ts";
 import { findCluster } from "../../cluster/cluster.ts";
 import { mountedLayers } from "../../cluster/settings.ts";
 import { servesOnlyNeighbours } from "../../kubernetes/backends.ts";
@@ -20,7 +21,7 @@ import {
 } from "../../kubernetes/objects.ts";
 import { itemsAt, listNode, textAt, type YamlFile, type YamlNode } from "../../node.ts";
 import { checkShape, fields, list, scalar } from "../../shape.ts";
-import type { Given, Reader, Spelled, View } from "../../view.ts";
+import type { Given, Reader, View } from "../../view.ts";
 import { isOurs, readWorkloads } from "./workload.ts";
 
 const spellings: Readonly<Partial<Record<Spelled, string>>> = {

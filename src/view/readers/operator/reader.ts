@@ -4,6 +4,7 @@ import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import { fieldsOf, without } from "../../../base/fields.ts";
 import { spanOf } from "../../../base/text/source.ts";
 import { isAtLeast } from "../../../catalog/version.ts";
+import type { Spelled } from "../../../ir/origins.ts";
 import { passwordsFileIn } from "../../../ir/own-values.ts";
 import { anotherCluster, catalogVersion, findCluster, versionOf } from "../../cluster/cluster.ts";
 import { kustomized } from "../../kubernetes/kustomize.ts";
@@ -22,7 +23,7 @@ import { subchartFolders } from "../../kubernetes/subcharts.ts";
 import { get, mapNode, textAt, type YamlFile, type YamlNode } from "../../node.ts";
 import { checkShape, fields, list, scalar } from "../../shape.ts";
 import { known, unknown } from "../../value.ts";
-import type { Given, Reader, Spelled, View, Workload } from "../../view.ts";
+import type { Given, Reader, View, Workload } from "../../view.ts";
 import { operatorLayers, type Resource, storeWorkloads, unreadValues } from "./dependencies.ts";
 import { fieldsBesidePods, roleFields, roleWorkloads } from "./roles.ts";
 

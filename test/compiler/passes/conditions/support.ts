@@ -2,16 +2,16 @@
  * Runs one rule at a time on a table of `wrong` and `right` inputs. The table says whether there is a finding, and
  * expected/NAME.txt has its details. `UPDATE=1` overwrites that file: read the changes as a user would.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { programOf } from "../../../../src/advice/rules/examples.ts";
-import { rules } from "../../../../src/advice/rules/index.ts";
 import { yamlOf } from "../../../../src/advice/rules/yaml-examples.ts";
-import { fileRules } from "../../../../src/advice/yaml-rules/file-rules.ts";
+import { fileRules, rulesWithYaml as rules } from "../../../../src/advice/yaml-rules/index.ts";
+import { createSpanReport } from "../../../../src/advice/yaml-rules/rule.ts";
 import { createCollector, isError } from "../../../../src/base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../../../src/base/text/source.ts";
-import { createSpanReport } from "../../../../src/compiler/passes/rule.ts";
 import { objectsBeside } from "../../../../src/review/lint/beside.ts";
 import { contextOf } from "../../../../src/review/lint/context.ts";
 import { targetEntries } from "../../../../src/review/targets.ts";

@@ -1,9 +1,9 @@
 /** Sees whether the kernel really syncs the folders that a container gives to `chattr +S`, which fails in silence. */
 
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { durabilityOf, listSyncedFolders } from "../../../../catalog/stores/durability.ts";
 import { commandVariable } from "../../../../ir/start-script.ts";
 import { syncsFolders } from "../../../../view/cluster/sync.ts";
-import { isWithin } from "../../../../view/paths.ts";
 import type { View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import type { Inside } from "../../../cluster/inside/fetch.ts";

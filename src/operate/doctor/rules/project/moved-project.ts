@@ -1,6 +1,6 @@
 import { uniqueBy } from "../../../../base/text/lists.ts";
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { isCheckFile } from "../../../../view/cluster/data-check.ts";
-import { isWithin } from "../../../../view/paths.ts";
 import type { Member, System } from "../../../cluster/system.ts";
 import { namesOf, stateOf } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";

@@ -1,6 +1,6 @@
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { pathWord } from "../../../../base/text/shell.ts";
 import { findLine } from "../../../../catalog/version.ts";
-import { isWithin } from "../../../../view/paths.ts";
 import type { Member, System } from "../../../cluster/system.ts";
 import { hasSignature, loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { plainStep, restart } from "../../remedies.ts";

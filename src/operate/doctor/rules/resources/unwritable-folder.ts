@@ -1,10 +1,10 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
 import type { Span } from "../../../../base/text/source.ts";
 import { isLikeMinio } from "../../../../catalog/products.ts";
 import { findLine } from "../../../../catalog/version.ts";
 import { textAt } from "../../../../view/node.ts";
-import { isWithin } from "../../../../view/paths.ts";
 import { currentText } from "../../../../view/value.ts";
 import type { View, Workload } from "../../../../view/view.ts";
 import { absolutePath } from "../../../cluster/docker/running-view.ts";

@@ -1,4 +1,4 @@
-import { isWithin } from "../../../../view/paths.ts";
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { sharesLoopback } from "../../evidence/clients.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";
 import { apply } from "../../remedies.ts";

@@ -1,7 +1,7 @@
 /** Where the emitted files go if the owner's file includes them, and how paths look from there. */
 
 import { readStamp } from "../../../../../targets/shared/stamp.ts";
-import { isWithin } from "../../../../view/paths.ts";
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { hostPath } from "../../../../view/readers/compose/mounts.ts";
 import { currentText } from "../../../../view/value.ts";
 import type { Disk, Mount, View } from "../../../../view/view.ts";

@@ -1,10 +1,10 @@
 /** What a colleague's own `.env` and override file may say, which no import can see. */
 
 import { listed } from "../../../../base/text/lists.ts";
+import { isWithin } from "../../../../base/text/posix-paths.ts";
 import { normalizeKey } from "../../../../catalog/configuration.ts";
 import { credentialVariables } from "../../../../catalog/products.ts";
 import { entriesAt, itemsAt, textAt } from "../../../../view/node.ts";
-import { isWithin } from "../../../../view/paths.ts";
 import { bindsFolder } from "../../../../view/readers/compose/mounts.ts";
 import { currentText, variableNamesOf } from "../../../../view/value.ts";
 import type { Workload } from "../../../../view/view.ts";

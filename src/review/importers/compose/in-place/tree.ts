@@ -1,8 +1,8 @@
 /** Reads the owner's project as one way to run it sees it: from the disk, or with the files of the edit. */
 
 import { once } from "../../../../base/text/once.ts";
+import { normalPath } from "../../../../base/text/posix-paths.ts";
 import type { Load, SourceFile } from "../../../../base/text/source.ts";
-import { normalPath } from "../../../../view/paths.ts";
 import { reader } from "../../../../view/readers/compose/reader.ts";
 import type { Given, View } from "../../../../view/view.ts";
 import { loadYaml } from "../../../../view/yaml.ts";

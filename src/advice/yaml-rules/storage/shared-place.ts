@@ -1,13 +1,13 @@
 /** Two clusters of the same YAML files that keep their data in one place. */
 
 import type { Span } from "../../../base/text/source.ts";
+import type { YamlExample } from "../../../compiler/passes/yaml.ts";
 import { isOwnHost } from "../../../ir/hosts.ts";
 import { hostOf } from "../../../view/cluster/stores.ts";
 import { currentText } from "../../../view/value.ts";
 import { type Store, storeOf, type View } from "../../../view/view.ts";
-import type { LintContext } from "../../yaml-rules/rule.ts";
-import { sharesLoopback } from "../../yaml-rules/view-queries.ts";
-import type { YamlExample } from "../yaml-examples.ts";
+import type { LintContext } from "../rule.ts";
+import { sharesLoopback } from "../view-queries.ts";
 
 export interface Shared {
   readonly at: Span;

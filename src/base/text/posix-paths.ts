@@ -1,5 +1,5 @@
 /** Paths in containers and on hosts, in one spelling each. */
-import type { Disk, Mount } from "./view.ts";
+import type { Disk, Mount } from "../../view/view.ts";
 
 /** Without `.`, `..`, double and final slashes. A relative path starts with `.` or `..`. */
 export function normalPath(path: string): string {

@@ -1,0 +1,40 @@
+import { unreachablePort } from "../../../compiler/passes/networks/unreachable-port.ts";
+import { yamlOf } from "../../rules/yaml-examples.ts";
+import { defineYamlCheck } from "../rule.ts";
+import { judgedServices } from "../view-queries.ts";
+
+export const unreachablePortInYaml = defineYamlCheck(unreachablePort, {
+  via: "view",
+  help: "Add the service to a network that isn't internal, or remove `ports`.",
+  examples: {
+    wrong: withNetwork(true),
+    right: withNetwork(false),
+  },
+  check(context) {
+    for (const {
+      name,
+      component,
+      networks,
+      ports: [port],
+    } of judgedServices(context)) {
+      if (
+        port === undefined ||
+        networks.length === 0 ||
+        !networks.every(({ isInternal }) => isInternal)
+      )
+        continue;
+      const params = { component: name, networks: networks.map(({ key }) => key).join(", ") };
+      // Only a warning, because the containers start and reach each other.
+      context.report(networks.length > 1 ? "several" : "one", {
+        at: port.at,
+        component,
+        params,
+        severity: "warning",
+      });
+    }
+  },
+});
+
+function withNetwork(isInternal: boolean): string {
+  return `${yamlOf({ standalone: "ports: [19530:19530]" })}networks:\n  default: { internal: ${isInternal} }\n`;
+}
