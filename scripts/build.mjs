@@ -1,4 +1,5 @@
 /** Builds dist/: the CLI with its launcher, the public API with its types, and the third-party licences. */
+
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -6,6 +7,7 @@ import { basename, dirname, join, relative } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
+import { bundleInChunks } from "./chunks.mjs";
 
 const folder = "dist";
 const api = `${folder}/api`;
@@ -21,10 +23,7 @@ const program = {
 
 const protocol = "vscode-languageserver/node";
 
-/**
- * Each start reads the whole bundle. The manual, which only `explain` prints, and the library that only `lsp` needs
- * would be a quarter of it.
- */
+/** The manual, which only `explain` prints, and the library that only `lsp` needs are files of their own. */
 const filesBeside = {
   name: "files-beside",
   setup({ onResolve }) {
@@ -40,35 +39,42 @@ const filesBeside = {
 };
 
 rmSync(folder, { recursive: true, force: true });
-const { metafile } = await build({
+/**
+ * A command reads the first script, and another only if it imports something from it. The patterns match the files that
+ * are loaded with `import()`. A file in the wrong script only costs time.
+ */
+const scripts = {
+  program:
+    /^targets\/|\/render\/pretty|^src\/cli\/(?:main|selection|commands\/build)\.|\/files\/projects\./,
+  review:
+    /^src\/(?:base|view|advice|review|cli\/(?:hooks|build|check|diff|commands\/(?:check|diff|fmt)))/,
+  operate: /./,
+};
+
+const sources = await bundleInChunks({
   ...program,
-  entryPoints: { program: "src/cli/main.ts" },
-  // start.ts runs the bundle as a script. A script has no `import()`.
-  supported: { "dynamic-import": false },
-  // In a script, names at the top level would be globals, which are slow.
-  banner: { js: "(() => {" },
-  footer: { js: "})();" },
+  entry: "src/cli/main.ts",
+  scripts,
   // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
   // The wheel has no map, so it keeps them.
   minify: !process.argv.includes("--keep-names"),
-  minifySyntax: true,
-  minifyWhitespace: true,
-  lineLimit: 200,
-  sourcemap: "external",
   sourcesContent: false,
   plugins: [filesBeside, compiledTemplates, onlyVersion],
 });
-compress(`${folder}/program.js.map`);
+for (const name of Object.keys(scripts)) compress(`${folder}/${name}.js.map`);
 const beside = await build({
   ...program,
   entryPoints: { manual: "src/cli/generated/pages.ts", protocol },
 });
-const text = readFileSync(`${folder}/program.js`);
+const text = Buffer.concat(
+  Object.keys(scripts).map((name) => readFileSync(`${folder}/${name}.js`)),
+);
 await build({
   ...program,
   entryPoints: { milvusc: "src/cli/start.ts" },
   define: {
     minimumNode,
+    scriptNames: JSON.stringify(Object.keys(scripts)),
     programHash: `"${createHash("sha256").update(text).digest("hex")}"`,
     commandNames: JSON.stringify(
       readdirSync("src/cli/commands").map((file) => basename(file, ".ts")),
@@ -79,7 +85,7 @@ chmodSync(`${folder}/milvusc.js`, 0o755);
 writeFileSync(`${folder}/package.json`, '{ "type": "commonjs" }\n');
 writeFileSync(
   `${folder}/THIRD-PARTY-NOTICES.txt`,
-  notices(Object.keys({ ...metafile.inputs, ...beside.metafile.inputs })),
+  notices([...sources, ...Object.keys(beside.metafile.inputs)]),
 );
 
 await build({

@@ -28,8 +28,11 @@ const worthSaving = 50_000;
 /** Measuring the compiled code walks the whole heap, so a start that had a cache only does that now and then. */
 const shareOfExitsMeasured = 1 / 8;
 
-/** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
+/** The hash of the scripts, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
+
+/** The scripts that scripts/build.mjs has split the program into. */
+declare const scriptNames: readonly string[];
 
 /** The names of the commands, from scripts/build.mjs. */
 declare const commandNames: readonly string[];
@@ -46,35 +49,68 @@ if (Number.parseInt(process.versions.node, 10) < minimumNode) {
   process.exit(2);
 }
 
-const filename = join(__dirname, "program.js");
-// The time covers a bundle that somebody patched after the build.
-const program = `${programHash}-${statSync(filename).mtimeMs}`;
+interface Loaded {
+  readonly module: { exports?: unknown };
+  readonly script: Script;
+  /** Undefined if no folder is safe for a cache. */
+  readonly cacheFile: string | undefined;
+  /** The checksum of everything that the cache depends on. */
+  readonly origin: number;
+  /** V8's bytecode size when the cache was saved, or 0 without a cache. */
+  readonly cachedSize: number;
+}
+
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
 // Loading a cache takes time for all the code in it, so each command has its own.
 const command = commandNames.find((name) => name === process.argv[2]) ?? "help";
-const file = folder && join(folder, `milvusc-${command}-${executable}.cache`);
-// The bundle is ASCII. As Latin-1, it stays outside of the heap.
-const text = readFileSync(filename, "latin1");
-const cache = file === undefined ? undefined : read(file);
+const loaded = new Map<string, Loaded>();
 
-const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
-process.on("exit", () => {
-  const known = script.cachedDataRejected === false && cache ? cache.size : 0;
-  if (file === undefined || (known > 0 && Math.random() >= shareOfExitsMeasured)) return;
+process.on("exit", updateCaches);
+Object.assign(globalThis, { require: requireScript });
+requireScript("./program.js");
+
+/** Like `require`, but runs the program's own scripts with their caches. */
+function requireScript(path: string): unknown {
+  const name = path.slice("./".length, -".js".length);
+  if (!scriptNames.includes(name)) return require(path);
+  return (loaded.get(name) ?? run(name)).module.exports;
+}
+
+function run(name: string): Loaded {
+  const filename = join(__dirname, `${name}.js`);
+  const cacheFile = folder && join(folder, `milvusc-${command}-${name}-${executable}.cache`);
+  // The time covers a script that somebody patched after the build.
+  const origin = crc32(`${executable}-${programHash}-${statSync(filename).mtimeMs}`);
+  const cache = cacheFile === undefined ? undefined : read(cacheFile, origin);
+
+  // The script is ASCII. As Latin-1, it stays outside of the heap.
+  const text = readFileSync(filename, "latin1");
+  const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
+  const cachedSize = script.cachedDataRejected === false && cache ? cache.size : 0;
+
+  const entry = { module: {}, script, cacheFile, origin, cachedSize };
+  loaded.set(name, entry);
+  Object.assign(globalThis, { module: entry.module });
+  script.runInThisContext();
+  return entry;
+}
+
+function updateCaches(): void {
+  const hadCaches = loaded.values().every(({ cachedSize }) => cachedSize > 0);
+  if (folder === undefined || (hadCaches && Math.random() >= shareOfExitsMeasured)) return;
+
   const { getHeapCodeStatistics } = process.getBuiltinModule("node:v8");
   const size = getHeapCodeStatistics().bytecode_and_metadata_size;
-  if (size > known + worthSaving) save(file, size);
-});
-Object.assign(globalThis, { require });
-script.runInThisContext();
+  for (const entry of loaded.values()) if (size > entry.cachedSize + worthSaving) save(entry, size);
+}
 
 /** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */
-function read(path: string): { size: number; code: Buffer } | undefined {
+function read(path: string, origin: number): { size: number; code: Buffer } | undefined {
   try {
     const content = readFileSync(path);
-    if (content.readUInt32LE() !== checksum(content.subarray(4))) return undefined;
+    if (content.readUInt32LE() !== crc32(content.subarray(4), origin)) return undefined;
     return { size: content.readUInt32LE(4), code: content.subarray(8) };
   } catch {
     return undefined;
@@ -82,21 +118,17 @@ function read(path: string): { size: number; code: Buffer } | undefined {
 }
 
 /** Writes a temporary file and renames it, because other processes may use the cache at the same time. */
-function save(path: string, size: number): void {
-  const temporary = `${path}.${process.pid}`;
+function save({ script, cacheFile, origin }: Loaded, size: number): void {
+  const temporary = `${cacheFile}.${process.pid}`;
   try {
     const content = Buffer.concat([Buffer.alloc(8), script.createCachedData()]);
     content.writeUInt32LE(size, 4);
-    content.writeUInt32LE(checksum(content.subarray(4)));
+    content.writeUInt32LE(crc32(content.subarray(4), origin));
     writeFileSync(temporary, content);
-    renameSync(temporary, path);
+    renameSync(temporary, cacheFile as string);
   } catch {
     rmSync(temporary, { force: true });
   }
-}
-
-function checksum(content: Buffer): number {
-  return crc32(content, crc32(program, crc32(executable)));
 }
 
 /** Chooses where to keep the cache: next to the program if that folder is private, else in the user's cache folder. */

@@ -54,8 +54,8 @@ describe("dist/milvusc.js", () => {
   test("starts from a shell, and contains no folder of the machine that built it", () => {
     const start = readFileSync(program, "utf8");
     expect(start.startsWith("#!/usr/bin/env node\n")).toBe(true);
-    const bundle = readFileSync(join(program, "../program.js"), "utf8");
-    expect(bundle).not.toContain(process.cwd());
+    for (const script of ["program.js", "review.js", "operate.js"])
+      expect(readFileSync(join(program, "..", script), "utf8")).not.toContain(process.cwd());
   });
 
   test("has the licence of each bundled library", () => {

@@ -53,9 +53,10 @@ function check(...options: string[]): string {
   return stderr;
 }
 
-function cachesIn(folder: string): string[] {
+/** Returns the caches of one script. The others follow the same rules. */
+function cachesIn(folder: string, script = "program"): string[] {
   return readdirSync(folder)
-    .filter((name) => name.includes(".cache"))
+    .filter((name) => name.includes(".cache") && name.includes(`-${script}-`))
     .map((name) => join(folder, name));
 }
 
@@ -103,6 +104,12 @@ describe("the stack of a crash", () => {
     );
   });
 
+  test("names the source in the other scripts too", () => {
+    const stack = crash(inCompiler, ["import", "fixtures/hand-written/README.md"]);
+    expect(stack).toMatch(/\(src\/cli\/commands\/import\.ts:\d+/);
+    expect(stack).not.toMatch(/(?:review|operate)\.js/);
+  });
+
   test("has those of the bundle if the map is missing", () => {
     rmSync(join(dist, "program.js.map.br"));
     expect(crash(inCompiler)).toMatch(/TypeError.*\n +at .*program\.js:\d+/);
@@ -116,9 +123,21 @@ describe("the stack of a crash", () => {
 });
 
 // esbuild escapes strings, but not regular expressions. One other character doubles the time to read the bundle.
-test("the bundle is ASCII", () => {
-  expect(readFileSync(join(dist, "program.js"), "utf8").match(/.{0,30}[^\p{ASCII}]/gu)).toBeNull();
+test.each(["program.js", "review.js", "operate.js"])("%s is ASCII", (script) => {
+  expect(readFileSync(join(dist, script), "utf8").match(/.{0,30}[^\p{ASCII}]/gu)).toBeNull();
 });
+
+test.each(["compose", "k8s", "helm", "operator"])(
+  "printing the output for %s only needs the first script",
+  (target) => {
+    for (const script of ["review.js", "operate.js"]) rmSync(join(dist, script));
+    const input =
+      "cluster prod distributed < querynode x2; proxy x2; storage pulsar,minio(4),etcd(3) >";
+    const words = [join(dist, "milvusc.js"), "build", "-", "--target", target];
+    const { status, stderr } = spawnSync(process.execPath, words, { input, encoding: "utf8", env });
+    expect(status, stderr).toBe(0);
+  },
+);
 
 describe("the cache of compiled code", () => {
   test("grows if the first run used little of the program, and is then complete", () => {

@@ -65,10 +65,12 @@ test("pages are in the package, with those that they link to", () => {
   expect(pages.flatMap((page) => deadLinks(join(installed, page)))).toEqual([]);
 });
 
+const scripts = ["manual.js", "operate.js", "program.js", "protocol.js", "review.js"];
+
 test("the program prints the manual by itself, and the API does not carry it", () => {
   // The wheel is compiled from these files, without docs/.
   const bare = mkdtempSync(join(folder, "bare-"));
-  for (const name of ["program.js", "manual.js", "protocol.js", "package.json"])
+  for (const name of [...scripts, "package.json"])
     copyFileSync(join(installed, "dist", name), join(bare, name));
   const alone = join(bare, "program.js");
   const title = "# Upgrade and roll back";
@@ -104,7 +106,7 @@ test("a bundler finds the files beside the program, as the wheel needs", () => {
     metafile: true,
     write: false,
   });
-  expect(Object.keys(metafile.inputs).sort()).toEqual(["manual.js", "program.js", "protocol.js"]);
+  expect(Object.keys(metafile.inputs).sort()).toEqual(scripts);
 });
 
 test("the package has about 5 MB", () => {

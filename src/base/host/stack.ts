@@ -1,11 +1,13 @@
 /** Translates a stack of the minified bundle with its source map, which scripts/build.mjs puts beside it. */
+
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { brotliDecompressSync } from "node:zlib";
+import { oncePerText } from "../text/once.ts";
 
 /** `at NAME (PATH:LINE:COLUMN)`. An anonymous function has neither the name nor the parentheses. */
 const framePattern =
-  /^( +at (?:async |new )?)(?:(\S+)(?: \[as .+\])? \()?(.+program\.js):(\d+):(\d+)\)?$/gm;
+  /^( +at (?:async |new )?)(?:(\S+)(?: \[as .+\])? \()?(.+(?:program|review|operate)\.js):(\d+):(\d+)\)?$/gm;
 
 interface Bundle {
   readonly lines: readonly string[];
@@ -17,10 +19,10 @@ interface Bundle {
  * `--enable-source-maps` would read the map at each start.
  */
 export function sourceStack(stack: string): string {
-  let bundle: Bundle | undefined;
+  const bundleAt = oncePerText(readBundle);
   try {
     return stack.replace(framePattern, (frame, start, name, path, line, column) => {
-      bundle ??= readBundle(path);
+      const bundle = bundleAt(path);
       const origin = bundle.map.findOrigin(Number(line), Number(column));
       if (!("fileName" in origin)) return frame;
 
