@@ -3,7 +3,6 @@
 import { nameSecretVariables } from "../../targets/compose/text.ts";
 import { readStamp } from "../../targets/shared/stamp.ts";
 import type { Host } from "../base/host/host.ts";
-import { projectOfFolder } from "../base/text/posix-paths.ts";
 import { mainNames } from "../catalog/compose-files.ts";
 import { takeName } from "../compiler/target.ts";
 import { accessRole } from "../ir/queries.ts";
@@ -13,6 +12,7 @@ import { dataPlacesOf } from "../ir/target-settings.ts";
 import { secretKeyOf } from "../operate/apply/secrets/store.ts";
 import { readFolder } from "../review/repository/files/folders.ts";
 import { entriesAt, get } from "../view/node.ts";
+import { projectOfFolder } from "../view/paths.ts";
 import { reader } from "../view/readers/compose/reader.ts";
 import { resolvedOf } from "../view/value.ts";
 import type { View } from "../view/view.ts";

@@ -3,9 +3,9 @@
  * caller chooses what matters to it: `diff` lets the members of an external store come and go, but `import` doesn't.
  */
 
-import { placeOf } from "../base/text/posix-paths.ts";
 import { isSameFamily } from "../catalog/products.ts";
 import { amazonRegionAt, isGlobalAmazon } from "../catalog/stores/clouds.ts";
+import { placeOf } from "./paths.ts";
 import {
   currentText,
   isSameNormalized,

@@ -5,10 +5,10 @@
 
 import { uniqueBy } from "../base/text/lists.ts";
 import { once } from "../base/text/once.ts";
-import { projectOfFolder } from "../base/text/posix-paths.ts";
 import type { Span } from "../base/text/source.ts";
 import { productOf } from "../catalog/products.ts";
 import { entriesAt, itemsAt, textAt } from "./node.ts";
+import { projectOfFolder } from "./paths.ts";
 import { currentText, resolvedOf, type Value } from "./value.ts";
 import type { Network, Store, View, Workload } from "./view.ts";
 

@@ -3,8 +3,9 @@
  * and then starts the server with its folder written out. The folders of both sides can then be compared as usual.
  */
 
-import { isWithin, mountOf, normalPath } from "../../base/text/posix-paths.ts";
+import { isWithin, normalPath } from "../../base/text/posix-paths.ts";
 import { programOf } from "../../view/cluster/commands.ts";
+import { mountOf } from "../../view/paths.ts";
 import { currentText } from "../../view/value.ts";
 import { type Disk, unreadReasonsOf, type View, type Workload } from "../../view/view.ts";
 import { keyWeight } from "./harmless.ts";

@@ -5,10 +5,10 @@
  */
 
 import { fieldsOf, isSame } from "../../base/fields.ts";
-import { mountOf } from "../../base/text/posix-paths.ts";
 import { familyOf, productOf } from "../../catalog/products.ts";
 import { instructionsFor } from "../../view/dockerfile.ts";
 import { get } from "../../view/node.ts";
+import { mountOf } from "../../view/paths.ts";
 import { currentText, resolvedOf, type Value } from "../../view/value.ts";
 import { type UnreadReason, unreadReasonsOf, type View, type Workload } from "../../view/view.ts";
 import { configurationKeyOf, keyWeight } from "./harmless.ts";

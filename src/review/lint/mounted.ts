@@ -1,10 +1,10 @@
 /** Reads a YAML file that is mounted into a container. */
 
 import { objectsOf } from "../../advice/yaml-rules/pods.ts";
-import { mountOf } from "../../base/text/posix-paths.ts";
 import type { Layer } from "../../view/cluster/settings.ts";
 import { layerOfFile } from "../../view/cluster/settings-files.ts";
 import { readMounted } from "../../view/kubernetes/mounts.ts";
+import { mountOf } from "../../view/paths.ts";
 import { resolvedOf, unknown } from "../../view/value.ts";
 import type { Given, View, Workload } from "../../view/view.ts";
 

@@ -1,10 +1,11 @@
 /** Where the server of a store keeps its data: the folders that it is told to use, and what is mounted there. */
 
-import { isWithin, mountOf, normalPath } from "../../base/text/posix-paths.ts";
+import { isWithin, normalPath } from "../../base/text/posix-paths.ts";
 import { bitnamiMinioFolder } from "../../catalog/image-traits.ts";
 import { familyOf } from "../../catalog/products.ts";
 import { seaweedFolder } from "../../catalog/stores/seaweed-folder.ts";
 import { itemsAt, textAt, type YamlNode } from "../node.ts";
+import { mountOf } from "../paths.ts";
 import { currentText, known, resolvedOf, unknown, type Value } from "../value.ts";
 import type { Disk, Mount, Workload } from "../view.ts";
 import { etcdOption, expandRanges, type Process, programOf } from "./commands.ts";

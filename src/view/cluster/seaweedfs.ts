@@ -4,8 +4,9 @@
  */
 
 import { uniqueBy } from "../../base/text/lists.ts";
-import { isWithin, mountOf } from "../../base/text/posix-paths.ts";
+import { isWithin } from "../../base/text/posix-paths.ts";
 import { isOwnHost } from "../../ir/hosts.ts";
+import { mountOf } from "../paths.ts";
 import { currentText, known, unknown, type Value } from "../value.ts";
 import type { Workload } from "../view.ts";
 import { flagOf, type Process, programOf, weedCommandOf } from "./commands.ts";

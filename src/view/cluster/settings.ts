@@ -1,13 +1,14 @@
 /** Milvus' configuration as its processes see it: files in the order that Milvus reads them, then variables. */
 
 import { mostCommon } from "../../base/text/lists.ts";
-import { type Mounted, mountOf, normalPath } from "../../base/text/posix-paths.ts";
+import { normalPath } from "../../base/text/posix-paths.ts";
 import type { Span } from "../../base/text/source.ts";
 import { findKey, keyOfVariable, normalizeKey } from "../../catalog/configuration.ts";
 import { nameKeys } from "../../catalog/data-names.ts";
 import { hidesOldName, newNameOf, yieldsToOldName } from "../../catalog/keys/renamed.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { get, leavesOf, spanOfNode, type YamlNode } from "../node.ts";
+import { type Mounted, mountOf } from "../paths.ts";
 import {
   currentText,
   isSameValue,

@@ -1,9 +1,10 @@
 /** Reads the volumes of a container, which manifests, Helm values and the operator's resource write alike. */
 
-import { type Mounted, normalPath } from "../../base/text/posix-paths.ts";
+import { normalPath } from "../../base/text/posix-paths.ts";
 import { type Layer, mountedLayers } from "../cluster/settings.ts";
 import { layerOfText } from "../cluster/settings-files.ts";
 import { entriesAt, flagAt, get, itemsAt, textAt, type YamlNode } from "../node.ts";
+import type { Mounted } from "../paths.ts";
 import { joined, known, unknown, type Value } from "../value.ts";
 import type { Mount, Workload } from "../view.ts";
 import { dataOf, type Manifests, objectTitled } from "./manifests.ts";

@@ -1,7 +1,7 @@
-import { mountOf } from "../../../base/text/posix-paths.ts";
 import { normalizeKey } from "../../../catalog/configuration.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { fileKeys } from "../../../catalog/keys/checks.ts";
+import { mountOf } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { settingOf, storeOf, type Workload } from "../../../view/view.ts";
 import { ofImage, unmountedFile } from "../../rules/configuration/unmounted-file.ts";

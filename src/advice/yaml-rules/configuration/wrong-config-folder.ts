@@ -1,7 +1,7 @@
-import { mountOf } from "../../../base/text/posix-paths.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { programOf } from "../../../view/cluster/commands.ts";
 import { variable } from "../../../view/cluster/disks.ts";
+import { mountOf } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import { isUsualFolder, wrongConfigFolder } from "../../rules/configuration/wrong-config-folder.ts";
 import { defineYamlCheck } from "../rule.ts";

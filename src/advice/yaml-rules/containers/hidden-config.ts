@@ -1,5 +1,4 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { mountOf } from "../../../base/text/posix-paths.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { originOf } from "../../../catalog/image-traits.ts";
 import { isAtLeast } from "../../../catalog/version.ts";
@@ -8,6 +7,7 @@ import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { programOf } from "../../../view/cluster/commands.ts";
 import { configPaths } from "../../../view/cluster/settings.ts";
 import { get } from "../../../view/node.ts";
+import { mountOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import { settingOf } from "../../../view/view.ts";
 import { manifests } from "../../rules/yaml-examples.ts";

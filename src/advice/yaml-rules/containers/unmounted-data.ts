@@ -6,9 +6,10 @@
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { oneLine } from "../../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { isWithin, mountOf, placeOf } from "../../../base/text/posix-paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { message } from "../../../compiler/passes/rule.ts";
 import { isLasting } from "../../../view/cluster/disks.ts";
+import { mountOf, placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import {
   type Disk,

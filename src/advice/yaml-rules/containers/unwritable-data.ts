@@ -1,10 +1,11 @@
-import { isWithin, mountOf } from "../../../base/text/posix-paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { attuData, hasDatabase } from "../../../catalog/components/attu.ts";
 import { bitnamiUser, originOf } from "../../../catalog/image-traits.ts";
 import { lineOf } from "../../../catalog/version.ts";
 import { message } from "../../../compiler/passes/rule.ts";
 import { ofKind } from "../../../view/kubernetes/objects.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
+import { mountOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Mount, View, Workload } from "../../../view/view.ts";
 import { containerOf, nameOf, objectNamed, objectsOf, podOf, runAsUser } from "../pods.ts";

@@ -1,5 +1,5 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { placeOf } from "../../../base/text/posix-paths.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import { sharedDataFolder } from "../../rules/storage/shared-data-folder.ts";
 import { defineYamlCheck } from "../rule.ts";

@@ -2,8 +2,9 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { isWithin, placeOf } from "../../../base/text/posix-paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { textAt } from "../../../view/node.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
 import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.ts";

@@ -1,9 +1,9 @@
 /** Keeps a program from starting an empty Compose project, while its data is under another project name. */
 
-import { projectOfFolder } from "../../../base/text/posix-paths.ts";
 import { envFileOf, nameCaveat } from "../../../catalog/compose-files.ts";
 import { overriddenProjectName } from "../../../review/changes/pair.ts";
 import { entriesAt, get } from "../../../view/node.ts";
+import { projectOfFolder } from "../../../view/paths.ts";
 import { isSetIn } from "../../../view/project/env-files.ts";
 import { printCommand } from "../../cluster/advice.ts";
 import type { Checkouts } from "../../cluster/docker/namesakes.ts";

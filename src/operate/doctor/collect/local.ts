@@ -1,6 +1,6 @@
 /** What only the engine's own machine can tell: its folders, its disks, and whether a published port answers. */
 
-import { placeOf } from "../../../base/text/posix-paths.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
 import { followMove } from "../../cluster/docker/containers.ts";

@@ -1,9 +1,9 @@
 /** Finds data that a store should have, and has not. Milvus deletes the objects that its metadata does not name. */
 
 import { once } from "../../../base/text/once.ts";
-import { placeOf } from "../../../base/text/posix-paths.ts";
 import { isLikeMinio } from "../../../catalog/products.ts";
 import { checksData } from "../../../review/changes/pair.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Disk, Store } from "../../../view/view.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";

@@ -1,10 +1,10 @@
 /** The commands that add a cluster to the project of an application, or remove one whose file is gone. */
 
-import { placeOf } from "../../../base/text/posix-paths.ts";
 import { pathWord, shellWord, toolText } from "../../../base/text/shell.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
 import type { Platform } from "../../../review/changes/platform.ts";
 import { buildCommand, folderIn } from "../../../review/changes/shell.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import type { Workload } from "../../../view/view.ts";
 import { isRecord, removeFrom } from "./docker.ts";

@@ -5,9 +5,9 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { placeOf } from "../../../base/text/posix-paths.ts";
 import { compareDockerHosts } from "../../../ir/placement.ts";
 import { changedNames, isSameDisk } from "../../../view/compare-stores.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { resolvedOf } from "../../../view/value.ts";
 import type { Disk, Store } from "../../../view/view.ts";
 import { unusedDisks } from "../kinds/data.ts";

@@ -10,7 +10,7 @@ import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { index } from "../../../base/host/git-history.ts";
 import type { Files, Host } from "../../../base/host/host.ts";
-import { placeOf } from "../../../base/text/posix-paths.ts";
+import { placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { snapshotsIn } from "../../changes/files/folder.ts";

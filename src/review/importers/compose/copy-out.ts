@@ -1,10 +1,11 @@
 /** The commands that copy data out of containers into folders, and start the old services with these folders. */
 
-import { isWithin, mountOf } from "../../../base/text/posix-paths.ts";
+import { isWithin } from "../../../base/text/posix-paths.ts";
 import { shellWord } from "../../../base/text/shell.ts";
 import { findLine } from "../../../catalog/version.ts";
 import { etcdOption, flagOf } from "../../../view/cluster/commands.ts";
 import { get, itemsAt, textAt } from "../../../view/node.ts";
+import { mountOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Disk, Mount, View, Workload } from "../../../view/view.ts";
 import { indented } from "../../changes/shell.ts";

@@ -1,10 +1,11 @@
 /** What a Compose service mounts, and the configuration files that arrive that way. */
 
-import { type Mounted, normalPath } from "../../../base/text/posix-paths.ts";
+import { normalPath } from "../../../base/text/posix-paths.ts";
 import { backingOf } from "../../../ir/volume-options.ts";
 import type { Layer } from "../../cluster/settings.ts";
 import { layerOfFile, layerOfText } from "../../cluster/settings-files.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../node.ts";
+import type { Mounted } from "../../paths.ts";
 import { interpolate, splitAtColons } from "../../project/variables.ts";
 import {
   currentText,

@@ -1,8 +1,8 @@
 /** What all services of a Compose project share: its name, its variables, and the files beside it. */
 
-import { projectOfFolder } from "../../../base/text/posix-paths.ts";
 import type { SourceFile, Span } from "../../../base/text/source.ts";
 import { flagAt, get, textAt, type YamlNode } from "../../node.ts";
+import { projectOfFolder } from "../../paths.ts";
 import { type Environment, interpolate } from "../../project/variables.ts";
 import {
   joined,
