@@ -105,7 +105,7 @@ function offline(selection, nodeOptions = []) {
   return configure({ dir: "test", isolate: false, ...selection }, nodeOptions);
 }
 
-function configure(selection, nodeOptions = []) {
+function configure({ reporters = ["default"], ...selection }, nodeOptions = []) {
   return {
     resolve: {
       // The build of yaml that the bundles contain. Its build for Node reads the environment for each token.
@@ -116,6 +116,7 @@ function configure(selection, nodeOptions = []) {
     test: {
       testTimeout: 60_000,
       ...selection,
+      reporters: process.env.MILVUSC_TIMES ? [...reporters, "./test/support/times.ts"] : reporters,
       expect,
       update: process.env.UPDATE === "1",
       coverage: {

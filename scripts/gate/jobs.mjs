@@ -1,5 +1,7 @@
 /** The jobs of the gate: each live test, and each oracle or part of one that `.ci/run` leaves out. */
-import { readdirSync, readFileSync } from "node:fs";
+
+import { readdirSync } from "node:fs";
+import { listOracles } from "../parts.mjs";
 
 /** The README, and then the longest journeys, so that no lane is left alone with one of them at the end. */
 const firstJourneys = [
@@ -71,9 +73,7 @@ function liveJobs(series, defaultSeries) {
 }
 
 function oracleJobs() {
-  const inCi = /test\/oracles\/\{(.*)\}\.test\.ts/
-    .exec(readFileSync(".ci/run", "utf8"))[1]
-    .split(",");
+  const inCi = listOracles("all").map((path) => path.replace(/^test\/oracles\/|\.test\.ts$/g, ""));
   // Their MILVUSC_LAST_RELEASE would be release 0.10.
   const common = { ...sample, MILVUSC_LAST_RELEASE: undefined };
 

@@ -58,7 +58,14 @@ function start(cwd, words, variables = {}) {
 /** Returns a repository with the gate, whose journeys have these bodies. Each notes that it has started. */
 async function repositoryWith(bodies) {
   const folder = mkdtempSync(join(home, "repository-"));
-  for (const path of [".ci", "scripts/gate", "src/catalog/versions", "test/compat/releases.ts"])
+  for (const path of [
+    ".ci",
+    "scripts/gate",
+    "scripts/parts.mjs",
+    "src/README.md",
+    "src/catalog/versions",
+    "test/compat/releases.ts",
+  ])
     cpSync(join(root, path), join(folder, path), { recursive: true });
   symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
   mkdirSync(join(folder, "test/oracles"));

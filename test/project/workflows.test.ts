@@ -1,4 +1,5 @@
 /** A test file that no workflow runs breaks unnoticed. */
+
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,6 +7,7 @@ import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { imageJob, listJobs } from "../../scripts/gate/jobs.mjs";
+import { listOracles } from "../../scripts/parts.mjs";
 import { lines } from "../../src/catalog/version.ts";
 import { program } from "../support/built.ts";
 
@@ -33,7 +35,7 @@ test("CI or the gate runs each test file", { timeout: 300_000 }, () => {
   const selected = [
     ...filesOfMode("quick"),
     ...filesOfMode("slow"),
-    ...filesOfMode("oracles", /test\/oracles\/\{.*/.exec(read(".ci/run"))[0]),
+    ...filesOfMode("oracles", listOracles("all").join(" ")),
     ...[...listJobs("2.6", "2.6"), imageJob([])].map(({ file }) => file),
   ];
   const patterns = ["*.test.*", "*.spec.*", ":!*.snap", ":!fixtures"];
