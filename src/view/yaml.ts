@@ -19,6 +19,7 @@ import { hideSecrets, masked } from "../base/diagnostics/secrets/hide.ts";
 import { readSecretsWith } from "../base/diagnostics/secrets/known.ts";
 import type { SecretRange } from "../base/diagnostics/secrets/range.ts";
 import { once } from "../base/text/once.ts";
+import { RecentTexts } from "../base/text/recent.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../base/text/source.ts";
 import { pasteHelp, readCodes, startScriptIn } from "./diagnostics.ts";
 import { isTolerated, lenient } from "./go-yaml.ts";
@@ -124,6 +125,9 @@ function attempt(source: SourceFile, version: "1.1" | "1.2", lexer: Lexer): Yaml
   }
 }
 
+/** `apply` and `doctor` read copies of the same files several times, and the library takes most of that time. */
+const contentsByText = new RecentTexts<readonly ParsedNode[]>(300_000);
+
 function fileIn(source: SourceFile, version: "1.1" | "1.2", lexer: Lexer): YamlFile {
   const state: State = {
     source,
@@ -133,7 +137,20 @@ function fileIn(source: SourceFile, version: "1.1" | "1.2", lexer: Lexer): YamlF
     repeated: 0,
     deepest: 0,
   };
-  const documents: YamlNode[] = [];
+  const compose = () => composeAll(source, version, lexer);
+  const contents = version === "1.2" ? contentsByText.answer(source.text, compose) : compose();
+  const documents = contents
+    .map((content) => convert(content, state, 0))
+    .filter(({ value }) => value !== null);
+  return { source, documents, repeatedKeys: state.repeatedKeys };
+}
+
+function composeAll(
+  source: SourceFile,
+  version: "1.1" | "1.2",
+  lexer: Lexer,
+): readonly ParsedNode[] {
+  const all: ParsedNode[] = [];
   // The library's check for repeated keys is quadratic.
   const composer = new Composer({ version, uniqueKeys: false });
   for (const { errors, contents } of composer.compose(tokensOf(source, lexer), true)) {
@@ -144,10 +161,9 @@ function fileIn(source: SourceFile, version: "1.1" | "1.2", lexer: Lexer): YamlF
         error.message,
         spanOf(source, error.pos[0], error.pos[0]),
       );
-    const document = contents && convert(contents, state, 0);
-    if (document && document.value !== null) documents.push(document);
+    if (contents) all.push(contents);
   }
-  return { source, documents, repeatedKeys: state.repeatedKeys };
+  return all;
 }
 
 /** Feeds the parser by hand, to stop at a limit or a stray token before the rest has cost anything. */

@@ -2,6 +2,7 @@
  * Finds secrets by patterns, for text that no parser has understood: invalid files, templates, scripts, comments and
  * logs. Each pattern must take linear time, which bench/secrets.mjs measures.
  */
+import { RecentTexts } from "../../text/recent.ts";
 import type { SourceFile } from "../../text/source.ts";
 import { isPublicValue, kindOfName, nameStems, namesSecret, webhookEnding } from "./names.ts";
 import { rangesOf, type SecretRange, secretParts } from "./range.ts";
@@ -61,7 +62,12 @@ const errorCause = new RegExp(
 );
 
 export function matchSecrets(source: SourceFile): readonly SecretRange[] {
-  const { text } = source;
+  return [...rangesByText.answer(source.text, matchPatterns), ...variableValues(source)];
+}
+
+const rangesByText = new RecentTexts<readonly SecretRange[]>(1_000_000);
+
+function matchPatterns(text: string): readonly SecretRange[] {
   const matches = (pattern: RegExp, kind: "password" | "webhook"): readonly SecretRange[] =>
     rangesOf(text, pattern, kind).flatMap((range) => secretParts(text, range, kind));
 
@@ -73,7 +79,6 @@ export function matchSecrets(source: SourceFile): readonly SecretRange[] {
     ...templateTexts(text),
     ...secretData(text),
     ...commentWords(text),
-    ...variableValues(source),
   ];
 }
 

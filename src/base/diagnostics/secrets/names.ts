@@ -2,6 +2,7 @@
  * Says which names look like those of passwords. That is all there is to go by for a field, a flag or a line of a log.
  * For variables and Milvus keys, src/catalog/public-values.ts decides what may be printed.
  */
+import { RecentTexts } from "../../text/recent.ts";
 import { editDistance } from "../suggest.ts";
 
 /**
@@ -74,7 +75,12 @@ const webhookName = new RegExp(`${webhookEnding}$`, "i");
 
 /** Like `kindOfName`, but also for a webhook and for a misspelt name. Only what is printed may depend on it. */
 export function kindToHide(fullName: string): NameKind | undefined {
-  const name = fullName.slice(-longestName);
+  return kindsToHide.answer(fullName.slice(-longestName), findKindToHide);
+}
+
+const kindsToHide = new RecentTexts<NameKind | undefined>(100_000);
+
+function findKindToHide(name: string): NameKind | undefined {
   const kind = kindOfName(name);
   if (kind !== undefined || harmlessName.test(name)) return kind;
   if (webhookName.test(name)) return "webhook";
