@@ -188,6 +188,30 @@ describe.each(["compose", "k8s"])("on %s", (target) => {
   });
 });
 
+test("a revert doesn't overwrite the repair that a colleague has applied meanwhile", async () => {
+  const world = await changed("k8s", withMemory("k8s", "5Gi"));
+  world.beforeCall = () => {
+    if (!world.host.written.errors.includes("Reverting to revision 1")) return undefined;
+    world.beforeCall = undefined;
+
+    const colleague = new World(better("k8s"));
+    colleague.time = world.time;
+    Object.assign(colleague.kubernetes, { ...world.kubernetes, world: colleague });
+    // The copied `run` and `reconcile` would still read the first checkout.
+    for (const method of ["run", "reconcile"]) delete colleague.kubernetes[method];
+    return colleague.apply().then(({ exit, said }) => expect(exit, said).toBe(0));
+  };
+
+  const { exit, said } = await world.apply();
+  expect([exit, historyOf(world)], said).toEqual([
+    1,
+    ["1 apply succeeded", "2 apply failed", "3 apply succeeded"],
+  ]);
+  expect(JSON.stringify(world.kubernetes.objects.get("StatefulSet standalone").spec)).toContain(
+    '"8Gi"',
+  );
+});
+
 test("a pod that no node takes is reverted", async () => {
   const world = await changed(
     "k8s",
@@ -278,6 +302,13 @@ test("a change whose undoing a guard would refuse says so in its plan", async ()
   expect(said).toContain(
     "cannot be undone automatically, because going back to revision 1 would be refused",
   );
+});
+
+test("an `allow` accepts the user's change, but never the revert of that change", async () => {
+  const moved = 'config { minio.bucketName other }; allow data-left-behind "starts empty"';
+  const world = await changed("compose", program("compose", `standalone { memory 5Gi }; ${moved}`));
+  const { exit, said } = await world.apply();
+  expect([exit, historyOf(world)], said).toEqual([1, ["1 apply succeeded", "2 apply failed"]]);
 });
 
 test("a cluster without revisions has nothing to go back to, until an apply records what runs", async () => {

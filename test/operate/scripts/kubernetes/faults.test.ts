@@ -78,6 +78,28 @@ test(
   },
 );
 
+test(
+  "a takeover stops the old run's pending deletion, and the old run leaves the new lock",
+  long,
+  async () => {
+    const { team, cluster, folder } = await prepared();
+    let successor = "";
+    const takeover = at(deletingEtcd, async () => {
+      const old = team.lock.run;
+      // The successor dies right after the two requests that fence the old run, before it changes any data.
+      let requests = 0;
+      const afterTakingLock = () =>
+        team.lock.run !== old && ++requests > 2 ? "killed" : undefined;
+      await team.run(await team.move(), `TAKE_OVER=${old} ${move}`, afterTakingLock);
+      successor = team.lock.run;
+      expect(successor).not.toBe(old);
+    });
+    await team.fail(folder, move, takeover);
+    expect(cluster.pvc("data-etcd-0").rows).toBe("etcd rows");
+    expect(team.lock.run).toBe(successor);
+  },
+);
+
 test.each([
   ["Ctrl-C", (child) => process.kill(-child.pid, "SIGINT")],
   ["kill", (child) => child.kill()],
