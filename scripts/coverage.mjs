@@ -3,7 +3,15 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 
 const parts = {
-  compiler: ["grammar", "src/compiler", "targets"],
+  compiler: [
+    "grammar",
+    "src/ir",
+    "src/catalog",
+    "src/compiler",
+    "src/view",
+    "src/advice",
+    "targets",
+  ],
   review: ["src/review"],
   operate: ["src/operate"],
 };

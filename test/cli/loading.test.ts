@@ -21,13 +21,18 @@ async function loadedBy(entry) {
   return [...files];
 }
 
-test("checking a program loads neither the rules nor the libraries that only YAML needs", async () => {
-  const files = await loadedBy("src/cli/commands/check.ts");
-  expect(files).toContain("src/advice/rules/index.ts");
-  expect(files.filter((file) => /file-rules|catalog\/fields|^(?:yaml|zod|ejs)/.test(file))).toEqual(
-    [],
-  );
-});
+test.each(["build", "check"])(
+  "%s starts without the YAML reader, its rules and the dictionary",
+  async (command) => {
+    const files = await loadedBy(`src/cli/commands/${command}.ts`);
+    expect(files).toContain("src/advice/rules/index.ts");
+
+    // Every run needs the codes, to check `allow` statements.
+    const needless =
+      /^src\/(?:view\/(?!diagnostics)|advice\/(?:yaml-rules|dictionary|guesses)|catalog\/fields)|^(?:yaml|zod|ejs)/;
+    expect(files.filter((file) => needless.test(file))).toEqual([]);
+  },
+);
 
 test("only the configuration keys that a program needs are parsed", () => {
   // A new process, because other tests have already read the table. Each of its rows starts with `[[`.

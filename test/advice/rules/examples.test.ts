@@ -1,8 +1,10 @@
 /** All rules: their examples, fixes, names and places. */
+
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { rules } from "../../../src/advice/rules/index.ts";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
+import { passRules } from "../../../src/compiler/passes/index.ts";
 import type { Rule } from "../../../src/compiler/passes/rule.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
 import { compileSources, compileText, described } from "../../support/compile.ts";
@@ -24,10 +26,10 @@ describe("the list of rules", () => {
   it("has each code once, in the file and folder of its name", () => {
     const codes = rules.map(({ code }) => code);
     expect(codes).toEqual([...new Set(codes)]);
-    for (const { code, category } of rules)
-      expect(existsSync(`src/advice/rules/${category}/${code}.ts`), `${category}/${code}`).toBe(
-        true,
-      );
+    for (const rule of rules) {
+      const folder = passRules.includes(rule) ? "src/compiler/passes" : "src/advice/rules";
+      expect(existsSync(`${folder}/${rule.category}/${rule.code}.ts`), rule.code).toBe(true);
+    }
   });
 
   it("has no cases for unknown rules", () => {

@@ -62,7 +62,7 @@ test("the findings are those of the golden", async () => {
 
 test("each rule for YAML files is in the file of its name, and each code is used once", () => {
   for (const { code, category } of fileRules)
-    expect(existsSync(`src/advice/rules/${category}/${code}.ts`), code).toBe(true);
+    expect(existsSync(`src/advice/yaml-rules/${category}/${code}.ts`), code).toBe(true);
   expect(new Set(codes(all)).size).toBe(all.length);
   expect(codes(applied)).toEqual(
     expect.arrayContaining(
