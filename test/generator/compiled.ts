@@ -1,6 +1,7 @@
 /** Compiles generated programs in the same way as the commands `check` and `build`. */
 
 import { rules } from "../../src/advice/rules/index.ts";
+import { reviseFixes } from "../../src/advice/rules/production-patch.ts";
 import type { OutputFile } from "../../src/compiler/artifact.ts";
 import { type Checked, check, resolve } from "../../src/compiler/compile.ts";
 import type { Target } from "../../src/compiler/target.ts";
@@ -51,6 +52,7 @@ export function compileWith(files: Readonly<Record<string, string>>, text: strin
     readValues: readOwnValues,
   });
   return check(resolution, {
+    reviseFixes,
     comparisonCodes,
     rules,
     targets: targets.filter(({ name }) => checked.includes(name)),

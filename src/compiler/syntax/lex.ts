@@ -23,7 +23,7 @@ export interface Tokens {
 const nothing: Tokens = { significant: [], comments: [], hasOpenComment: false };
 
 /**
- * Startup optimizations: token types are validated in test/grammar/grammar.test.ts instead of on every run. Small files also
+ * Startup optimizations: token types are validated in test/grammar/ instead of on every run. Small files also
  * use `safeMode`, which skips a lookup table that would take longer to build than it saves.
  */
 const options = { positionTracking: "onlyStart", skipValidations: true } as const;

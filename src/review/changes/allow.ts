@@ -114,7 +114,7 @@ export function allowancesOf(change: Change, deployment: Deployment): readonly A
     .filter(({ component }) => component === undefined || names.includes(component));
 }
 
-/** The header of the main file lists the `allow` statements that the program had, in all releases (shared/header.ts). */
+/** The header of the main file lists the `allow` statements that the program had, in all releases. */
 export function allowancesInHeader(files: readonly SourceFile[]): readonly string[] {
   return files
     .flatMap(({ text }) => [...text.matchAll(/^# Allowed: ([\w-]+)(?: for ([\w-]+))?:(.*)/gm)])

@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { type ListedRule, rules } from "../../../src/advice/rules/index.ts";
+import { reviseFixes } from "../../../src/advice/rules/production-patch.ts";
 import { renderPretty } from "../../../src/base/diagnostics/render/pretty.ts";
 import { check } from "../../../src/compiler/compile.ts";
 import type { Rule } from "../../../src/compiler/passes/rule.ts";
@@ -21,7 +22,7 @@ const style = { colour: false, ascii: false };
 /** Runs only this rule on a text. test/advice/rules/examples.test.ts runs all rules on the examples. */
 function ofText(rule: Rule, text: string): string {
   const resolution = resolveSources([{ name: "example.mvs", text }]);
-  const { diagnostics } = check(resolution, { rules: [rule], targets, request: {} });
+  const { diagnostics } = check(resolution, { reviseFixes, rules: [rule], targets, request: {} });
   const own = diagnostics.filter(({ code }) => code === rule.code);
   return renderPretty(own, style);
 }
