@@ -33,6 +33,7 @@ test.each([
   ["etcdserver: user name is empty", "ETCD_AUTH_USER_NAME"],
   ["service unavailable: internal: Milvus Proxy is not ready yet. please wait", "/healthz"],
   ['["fail to update resolver state"] [error="bad resolver state"]', "advertised-loopback"],
+  ['no binlog to import, input=[paths:"a/binlogs/insert_log/1/"]: importing data failed', "bucket"],
   ["Drive /data: found backend type fs, expected xl or xl-single", "mc mirror"],
   ['Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax)', "lost-etcd-member"],
 ])("%s leads to %s", (line, words) => expect(explainLogLine(line)).toContain(words));

@@ -39,4 +39,15 @@ export const reportedLines: readonly ReportedLine[] = [
       "Otherwise, copy all of their volumes first, and don't delete any of them. If Milvus starts with an " +
       "empty etcd, it will delete its data files.",
   },
+  // zilliztech/milvus-backup#830, #923, #1036, #1145; milvus-io/milvus, ListBinlogImportRequestFiles
+  {
+    text: "no binlog to import",
+    meaning:
+      "means that Milvus found none of the backup's files at the paths that the restore gave it. Milvus only " +
+      "looks in its own bucket, so the usual cause is that milvus-backup is set to another bucket or server.",
+    help:
+      "In backup.yaml, set the address, bucket and root path of Milvus's storage to those of the Milvus instance " +
+      "that you're restoring into, and restore again. The Helm chart's default bucket is `milvus-bucket`, " +
+      "Compose's is `a-bucket`, and the operator's has the name of the resource.",
+  },
 ];
