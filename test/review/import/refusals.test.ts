@@ -230,6 +230,27 @@ test("values of a parent chart lead to no command that changes the chart", async
   expect(upgrade.files["u.sh"]).not.toMatch(/^[^#\n]*helm upgrade/m);
 });
 
+test.each([
+  [
+    "etcd",
+    { ETCD_AUTH_ENABLED: "true", ETCD_AUTH_USER_NAME: "root", ETCD_AUTH_PASSWORD: "a-word" },
+  ],
+  ["etcd", { ETCD_SSL_ENABLED: "true" }],
+  ["minio", { MINIO_USE_SSL: "true" }],
+])("%s stays in the user's file if Milvus has %j", async (store, environment) => {
+  const files = file(standalone({ milvus: { environment } }));
+  expect(await refused(files)).toContain(`--external ${store}`);
+  const { program } = await imported(files, "--external", store);
+  expect(program).not.toContain(`storage ${store}`);
+  expect(program).toMatch(/external \w+ "\w+:\d+" \{[^}]*(?:credentials|tls on)/);
+});
+
+test("a login that is turned off is no obstacle", async () => {
+  const environment = { ETCD_AUTH_ENABLED: "false", MINIO_USE_SSL: "false" };
+  const { program } = await imported(file(standalone({ milvus: { environment } })));
+  expect(program).toContain("storage etcd");
+});
+
 const seaweed = {
   minio: undefined,
   seaweed: { image: "example.org/objects:1", volumes: ["./objects:/data"] },

@@ -1,12 +1,12 @@
 /** Compose deployments that would keep their data under a program, but would not run with it. */
 
-import { isLikeMinio } from "../../../catalog/products.ts";
+import { isLikeMinio, productOf } from "../../../catalog/products.ts";
 import { isMilvus } from "../../../ir/queries.ts";
 import type { Deployment } from "../../../ir/schema.ts";
 import { defaultNames } from "../../../ir/service-names.ts";
 import { entriesAt, get, itemsAt, spanOfNode, textAt } from "../../../view/node.ts";
-import { resolvedOf } from "../../../view/value.ts";
-import type { Given, Store, View, Workload } from "../../../view/view.ts";
+import { currentText, resolvedOf } from "../../../view/value.ts";
+import { type Given, type Store, settingOf, type View, type Workload } from "../../../view/view.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import { serversOf } from "../../import/statements/stores.ts";
 import { keptNamesOf } from "./names.ts";
@@ -27,6 +27,7 @@ export function obstaclesOfFiles(view: View, given: Given): Obstacle[] {
       ...garbledAddress(store),
       ...ownHosts(view, store),
       ...hiddenServers(view, store, given),
+      ...securedServers(view, store),
     ]),
   ];
 }
@@ -70,6 +71,41 @@ function hiddenServers(view: View, store: Store, { scripts }: Given): Obstacle[]
         `${name}:${store.kind === "metadata" ? "ETCD_DATA_DIR" : "MINIO_VOLUMES"}=FOLDER.`,
       ...(!scripts?.has(name) && { kind: "foreign" as const, workload: name }),
     }));
+}
+
+/** The settings with which Milvus logs in to a store that a cluster file would run without logins. */
+const loginKeys: Readonly<Record<string, readonly string[]>> = {
+  etcd: ["etcd.auth.enabled"],
+  kafka: ["kafka.saslUsername"],
+  pulsar: ["pulsar.authPlugin"],
+};
+
+/**
+ * Our servers have no TLS, and our health checks don't log in. etcd keeps its users with its data, so it would go on
+ * demanding a login, never become healthy, and keep Milvus waiting.
+ */
+function securedServers(view: View, store: Store): Obstacle[] {
+  const [server] = serversOf(view, store);
+  const keys = [
+    ...(loginKeys[store.product] ?? []),
+    ...(productOf(store.product)?.securityKeys ?? []),
+  ];
+  const key = keys.find(
+    (name) => !/^(?:|f|false|0|plaintext)$/i.test(currentText(settingOf(view, name))),
+  );
+  if (server === undefined || key === undefined) return [];
+
+  return [
+    {
+      what:
+        `Milvus connects to service "${server.name}" with a login or TLS (${key}), ` +
+        `and a cluster file can only run ${store.product} without that`,
+      span: settingOf(view, key)?.at ?? server.at,
+      help: `Pass --external ${server.name}, so that the service stays in your file.`,
+      kind: "foreign",
+      workload: server.name,
+    },
+  ];
 }
 
 function missingRoles({ workloads }: View, { components }: Deployment): Obstacle[] {
