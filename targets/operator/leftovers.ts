@@ -33,9 +33,10 @@ function at(value: unknown, ...path: readonly string[]): Fields {
   return first === undefined ? map : at(map[first], ...rest);
 }
 
-/** The keys of a map, or the `key` of each item of a list. */
+/** The keys of a map, or the `key` of each item of a list that has one. */
 function keysOf(value: unknown, key = "name"): readonly string[] {
-  return Array.isArray(value) ? value.map((item) => String(at(item)[key])) : Object.keys(at(value));
+  if (!Array.isArray(value)) return Object.keys(at(value));
+  return value.flatMap((item) => at(item)[key] ?? []).map(String);
 }
 
 function missing(before: readonly string[], after: readonly string[]): readonly string[] {

@@ -53,7 +53,14 @@ function variablesFrom(
   manifests: Manifests,
 ): (readonly [name: string, Variable])[] {
   const secret = textAt(item, "secretRef", "name");
-  const title = secret ? `Secret ${secret}` : `ConfigMap ${textAt(item, "configMapRef", "name")}`;
+  const name = secret || textAt(item, "configMapRef", "name");
+  if (!name) {
+    const why = "an `envFrom` entry has no name of a ConfigMap or Secret";
+    manifests.unread.push({ why, at: item.at, workload, hides: "settings" });
+    return [];
+  }
+
+  const title = `${secret ? "Secret" : "ConfigMap"} ${name}`;
   const data = dataOf(manifests, title);
   if (data === undefined) {
     const cause = { kind: "missing", subject: title } as const;
