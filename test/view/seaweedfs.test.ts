@@ -37,6 +37,18 @@ const split = {
   volume: { ${image}, command: "volume -mserver=master:9333", volumes: [./volume:/data] }
   filer: { ${image}, command: "filer -master=master:9333", volumes: [./filer:/data] }`,
 };
+const without = (text) => ({ ...split, beside: split.beside.replace(text, "") });
+const script = {
+  command: "entrypoint: [/bin/sh, /start.sh]",
+  volumes: "volumes: [./start.sh:/start.sh:ro]",
+};
+const filerWithDatabase = {
+  ...split,
+  beside: split.beside.replace(
+    "volumes: [./filer:/data]",
+    'environment: { WEED_POSTGRES2_ENABLED: "true" }',
+  ),
+};
 const withUsers = {
   ...command("server -s3 -s3.config=/etc/seaweedfs/s3.json"),
   keys: "",
@@ -58,6 +70,21 @@ describe("check", () => {
     ["one server", {}, []],
     ["a client beside it", { beside: client }, []],
     ["servers that run apart", split, []],
+    ["a gateway that a script starts", { ...split, ...script }, []],
+    ["a script that may start anything", script, []],
+    ["a volume server without a volume", without("volumes: [./volume:/data]"), ["unmounted-data"]],
+    [
+      "the same behind a script",
+      { ...without("volumes: [./volume:/data]"), ...script },
+      ["unmounted-data"],
+    ],
+    ["a filer without a volume", without("volumes: [./filer:/data]"), ["unmounted-data"]],
+    ["a filer with a separate database", filerWithDatabase, []],
+    [
+      "a master without a volume",
+      { ...split, beside: split.beside.replace("-ip=master", "$& -mdir=/data") },
+      [],
+    ],
     ["the default command", { command: "" }, []],
     ["another port", { ...command("server -s3 -s3.port 9000"), address: "s3:9000" }, []],
     ["the port of MinIO", { address: "s3:9000" }, ["wrong-port"]],
@@ -92,6 +119,12 @@ describe("check", () => {
     const found = [...(output + errors).matchAll(/^\w+\[([\w-]+)\]/gm)].map(([, code]) => code);
     expect(found).toContain("missing-restart-policy");
     expect(found.filter((code) => codes.test(code))).toEqual(expected);
+  });
+
+  test("a lone container that a script starts is named as not checked", async () => {
+    const files = { "compose.yaml": compose(script) };
+    const { errors } = await milvusc(["check", "compose.yaml"], { files });
+    expect(errors).toContain("a script decides whether and where s3 stores data");
   });
 
   test("a store of an unknown product that shares no network with Milvus", async () => {
@@ -132,11 +165,40 @@ describe("diff", () => {
       { ...split, beside: split.beside.replace("./volume", "./other") },
       true,
     ],
+    [
+      "the same behind a script",
+      { ...split, ...script },
+      { ...split, ...script, beside: split.beside.replace("./volume", "./other") },
+      true,
+    ],
+    [
+      "a new setting of a gateway that a script starts",
+      { ...split, ...script },
+      { ...split, ...script, restart: "stop_grace_period: 1m" },
+      false,
+    ],
+    [
+      "a new setting of a filer with a separate database",
+      filerWithDatabase,
+      {
+        ...filerWithDatabase,
+        beside: filerWithDatabase.beside.replace("filer -m", "filer -v=1 -m"),
+      },
+      false,
+    ],
     ["the default -dir, written out", {}, command("server -dir /data -s3"), false],
     ["a newer image", {}, { image: "image: chrislusf/seaweedfs:4.44" }, false],
     ["a new client", {}, { beside: client }, false],
   ])("%s", async (_, old, now, expected) => {
     expect(await isAtRisk("compose.yaml", compose(old), compose(now))).toBe(expected);
+  });
+
+  test("a filer with a separate database doesn't hide that the objects are left behind", async () => {
+    const old = compose(filerWithDatabase);
+    const files = { "old.yaml": old, "new.yaml": old.replace("./volume:", "./other:") };
+    const { output } = await milvusc(["diff", ...Object.keys(files)], { files });
+    expect(output).toContain("./other");
+    expect(output).not.toContain("separate database");
   });
 
   const vpc = (region, kind = "bucket") => `${kind}.vpce-0a1b-4e5f.s3.${region}.vpce.amazonaws.com`;

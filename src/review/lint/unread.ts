@@ -13,7 +13,8 @@ import {
 } from "../../catalog/charts/index.ts";
 import { isNewerSeries, lineOf } from "../../catalog/version.ts";
 import { listPrereleases } from "../../view/cluster/cluster.ts";
-import { type Unread, unreadClausesOf, type View } from "../../view/view.ts";
+import { areFoldersGuessed } from "../../view/cluster/disks.ts";
+import { type Unread, unreadClausesOf, type View, type Workload } from "../../view/view.ts";
 import { fileCodes } from "./diagnostics.ts";
 
 export type UnreadPart = Pick<Unread, "why" | "at"> & { readonly help?: string | undefined };
@@ -51,6 +52,7 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
     ...view.stores.flatMap((store) =>
       unreadClausesOf({ ...store, unread: [] }).map((why) => ({ why, at: store.at ?? at })),
     ),
+    ...guessedFolders(context),
     ...absentObjects(context),
   ];
 }
@@ -77,6 +79,23 @@ function describeInexactVersion(view: View): Omit<UnreadPart, "at"> {
     help:
       prerelease && "For a pre-release, milvusc skips the checks that depend on the exact version.",
   };
+}
+
+/** A volume at some path is no evidence that the data is on it. Most images use a folder called `data`. */
+function guessedFolders({ view, servers }: LintContext): readonly UnreadPart[] {
+  const disks = view.stores.flatMap((store) => store.disks);
+  const isUnproven = (server: Workload): boolean => {
+    const own = disks.filter(({ workload }) => workload === server.name);
+    return (
+      own.length > 0 && own.every(({ kind, path }) => kind !== "none" && !path.endsWith("/data"))
+    );
+  };
+  return servers
+    .filter((server) => areFoldersGuessed(server) && isUnproven(server))
+    .map(({ name, at }) => ({
+      why: `the files don't show whether "${name}" keeps its data on a volume`,
+      at,
+    }));
 }
 
 /** The Services and claims without which a hand-written pod does not start. */

@@ -12,7 +12,7 @@ import { etcdOption, expandRanges, type Process, programOf } from "./commands.ts
 import { seaweedFolders } from "./seaweedfs.ts";
 
 /** The disk that holds a folder, and those that are mounted inside it. */
-export function disksAt({ name, mounts, node }: Workload, folder: Value): readonly Disk[] {
+export function disksAt({ name, product, mounts, node }: Workload, folder: Value): readonly Disk[] {
   const text = resolvedOf(folder) ?? "";
   if (!text.startsWith("/") || text.includes("$")) {
     const why = folder.kind === "unknown" ? folder.why : `the data folder of ${name} is unknown`;
@@ -24,7 +24,9 @@ export function disksAt({ name, mounts, node }: Workload, folder: Value): readon
       path.endsWith(".etcd") ||
       isWithin("/var/lib/etcd", path) ||
       hasOwnDirectory;
-    if (!mounts.filter(isLasting).some(mayHold))
+    // Wherever the folder is, its data is lost without a mount. But a gateway or filer of SeaweedFS may have none.
+    const mayKeepNothing = product === "seaweedfs" && folder.kind === "unknown";
+    if (!mayKeepNothing && !mounts.filter(isLasting).some(mayHold))
       return [{ ...disk, kind: "none", source: known("") }];
     return [{ ...disk, kind: "folder", source: unknown(why, folder.at) }];
   }
@@ -62,12 +64,31 @@ export function isLasting(mount: Mount): mount is Mount & { readonly kind: Disk[
   return mount.kind !== "none" && mount.kind !== "file" && mount.isReadOnly !== true;
 }
 
-/** For a server whose folders are not known: everything that it can write to. */
+/** Compose mounts a file like a folder, so only the path tells a script or settings from data. */
+const holdsNoData =
+  /\.(?:sh|ya?ml|toml|json|conf|cfg|properties|env|pem|crt|key|jks)$|\/(?:certs|secrets|scripts)$/;
+
+/** For a server whose folders are not known: each folder that it can write to. */
 export function mountedFolders({ mounts }: Workload): readonly Value[] {
-  return mounts.filter(isLasting).map(({ path }) => known(path));
+  return mounts
+    .filter((mount) => isLasting(mount) && !holdsNoData.test(mount.path))
+    .map(({ path }) => known(path));
 }
 
+/** Returns the folders in which a server keeps data. If the files don't name them, any mounted folder may be one. */
 export function dataFolders(workload: Workload): readonly Value[] {
+  const mounted = mountedFolders(workload);
+  const usual = known(workload.component === "kafka" ? "/var/lib/kafka/data" : "/data");
+  return namedFolders(workload) ?? (mounted.length > 0 ? mounted : [usual]);
+}
+
+/** Whether `dataFolders` is only a guess, so that no message may state the path as a fact. */
+export function areFoldersGuessed(workload: Workload): boolean {
+  return !workload.isInstalled && namedFolders(workload) === undefined;
+}
+
+/** Returns the folders that the command, the variables or the image name. */
+function namedFolders(workload: Workload): readonly Value[] | undefined {
   switch (familyOf(workload.component)) {
     case "etcd":
       return etcdFolders(workload);
@@ -75,11 +96,10 @@ export function dataFolders(workload: Workload): readonly Value[] {
     case "rustfs":
       return drives(workload);
     case "seaweedfs":
-      return seaweedFolders(workload) ?? allMounted(workload, "/data");
+      return seaweedFolders(workload);
     case "kafka": {
       const written = variable(workload, "KAFKA_LOG_DIRS", "KAFKA_CFG_LOG_DIRS");
-      if (written === undefined)
-        return bitnamiFolders(workload) ?? allMounted(workload, "/var/lib/kafka/data");
+      if (written === undefined) return bitnamiFolders(workload);
       const metadata = variable(workload, "KAFKA_METADATA_LOG_DIR") ?? [];
       return [
         currentText(written)
@@ -95,15 +115,10 @@ export function dataFolders(workload: Workload): readonly Value[] {
     case "woodpecker":
       return [variable(workload, "DATA_DIR") ?? known("/woodpecker/data")];
     case "zookeeper":
-      return bitnamiFolders(workload) ?? allMounted(workload, "/data");
+      return bitnamiFolders(workload);
     default:
       return [];
   }
-}
-
-function allMounted(workload: Workload, otherwise: string): readonly Value[] {
-  const folders = mountedFolders(workload);
-  return folders.length > 0 ? folders : [known(otherwise)];
 }
 
 export function variable({ variables }: Process, ...names: readonly string[]): Value | undefined {
@@ -145,7 +160,7 @@ function etcdFolders(workload: Workload): readonly Value[] {
 /** Flags of `minio server` without a value. */
 const switches = /^--?(?:quiet|anonymous|json|(?:no-)?compat|console-enable)$|=/;
 
-function drives(workload: Workload): readonly Value[] {
+function drives(workload: Workload): readonly Value[] | undefined {
   const file = variable(workload, "MINIO_CONFIG_ENV_FILE");
   if (file !== undefined && mountOf(workload.mounts, currentText(file)) !== undefined)
     return [unknown(`${workload.name} may read its data folders from ${file.text}`, file.at)];
@@ -162,7 +177,7 @@ function drives(workload: Workload): readonly Value[] {
   });
   const written = variable(workload, "MINIO_VOLUMES", "RUSTFS_VOLUMES");
   const lists = written === undefined ? operands : [written];
-  if (lists.length === 0) return bitnamiFolders(workload) ?? allMounted(workload, "/data");
+  if (lists.length === 0) return bitnamiFolders(workload);
   const paths = lists
     .flatMap((one) => currentText(one).split(" "))
     .flatMap((drive) => expandRanges(drive.replace(/^https?:\/\/[^/]*/, "")));

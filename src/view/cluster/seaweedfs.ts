@@ -71,19 +71,45 @@ export function lacksS3(workload: Workload): boolean {
 
 /** Whether these containers are a SeaweedFS whose servers run apart, which no program can describe. */
 export function isSplitSeaweed([first, ...others]: readonly Workload[]): boolean {
-  if (first?.product !== "seaweedfs" || weedCommandOf(first.command) === undefined) return false;
+  if (first?.product !== "seaweedfs") return false;
   const parts = partsOf(first);
-  const holdsData = (one: Workload) =>
-    partsOf(one).some((part) => ["volume", "filer"].includes(part));
-  return !parts.includes("master") || !parts.includes("volume") || others.some(holdsData);
+  const isIncomplete = !parts.includes("master") || !parts.includes("volume");
+  return (isIncomplete && !isScriptedSeaweed(first)) || others.some(holdsSeaweedData);
+}
+
+/** Whether a file of the user starts SeaweedFS, so that its servers, folders and peers are unknown. */
+export function isScriptedSeaweed({ product, command }: Workload): boolean {
+  return product === "seaweedfs" && weedCommandOf(command) === undefined;
+}
+
+/** Whether a container stores objects or their names. A master learns its state from the volume servers. */
+export function holdsSeaweedData(workload: Workload): boolean {
+  return (
+    workload.product === "seaweedfs" &&
+    partsOf(workload).some((part) => part === "volume" || part === "filer")
+  );
+}
+
+/** Leaves out the container that Milvus dials, if a script starts it and the others store all data. */
+export function withoutScriptedGateway(
+  dialled: Workload,
+  all: readonly Workload[],
+): readonly Workload[] {
+  const parts = all.flatMap(partsOf);
+  const isGateway =
+    isScriptedSeaweed(dialled) && parts.includes("volume") && parts.includes("filer");
+  return isGateway ? all.filter((workload) => workload !== dialled) : all;
 }
 
 /**
  * The contents of the objects are in the folders of `-dir`. Their names are in that of the filer, which `-dir` does not
- * move. Undefined if the command is in a script file.
+ * move.
  */
-export function seaweedFolders(workload: Workload): readonly Value[] | undefined {
-  if (weedCommandOf(workload.command) === undefined) return undefined;
+export function seaweedFolders(workload: Workload): readonly Value[] {
+  if (isScriptedSeaweed(workload))
+    return [
+      unknown(`a script decides whether and where ${workload.name} stores data`, workload.at),
+    ];
   const options = flagOf(workload, "options");
   if (options !== undefined)
     return [unknown(`${workload.name} reads its data folders from ${options.text}`, options.at)];
@@ -125,13 +151,16 @@ const otherDatabase =
 
 const settingsFolder = "/etc/seaweedfs";
 
-function filerFolders({ name, mounts, variables }: Workload): readonly Value[] {
+function filerFolders(workload: Workload): readonly Value[] {
+  const { name, mounts, variables } = workload;
   const file = mounts.find(({ path }) => path.endsWith("/filer.toml"));
   if (file !== undefined)
     return [unknown(`${name} reads its database settings from a filer.toml`, file.at)];
   const [, database] =
     [...variables].find(([key, { value }]) => otherDatabase.test(key) && value.text !== "false") ??
     [];
+  // Such a filer has no disk, so that those of the volume servers can still be compared.
+  if (database !== undefined && !partsOf(workload).includes("volume")) return [];
   if (database !== undefined)
     return [unknown(`${name} stores its object names in a separate database`, database.value.at)];
   const written = variables.get("WEED_LEVELDB2_DIR")?.value;

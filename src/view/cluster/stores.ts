@@ -10,7 +10,7 @@ import { expandRanges, programOf } from "./commands.ts";
 import { type Dialled, splitAddresses } from "./dialled.ts";
 import { absolute, disksAt, mountedFolders, variable } from "./disks.ts";
 import { layoutOf } from "./layout.ts";
-import { isSplitSeaweed } from "./seaweedfs.ts";
+import { isScriptedSeaweed, isSplitSeaweed, withoutScriptedGateway } from "./seaweedfs.ts";
 
 export interface Surroundings {
   readonly roles: readonly [Workload, ...Workload[]];
@@ -58,7 +58,9 @@ export function storeOf(dialled: Dialled, around: Surroundings): Store {
       placement: "external",
       addresses,
       names: { ...store.names, ...pinnedHosts(milvus, addresses) },
-      disks: first ? disksOf(all, around.foldersOf) : disksOf(found.servers, mountedFolders),
+      disks: first
+        ? disksOf(withoutScriptedGateway(first, all), around.foldersOf)
+        : disksOf(found.servers, mountedFolders),
     };
   const disks = disksOf(all, around.foldersOf);
   // Pulsar counts its bookies, which hold the messages.
@@ -205,6 +207,10 @@ function withPeers(
   const family = servers.filter(
     ({ product }) => product === members[0]?.product || product === "zookeeper",
   );
+  // A script may name any of them.
+  if (members.some(isScriptedSeaweed))
+    return family.filter(({ product }) => product === "seaweedfs");
+
   const found = new Set(members);
   for (const member of found)
     for (const other of family)

@@ -8,7 +8,8 @@ import { oneLine } from "../../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isWithin } from "../../../base/text/posix-paths.ts";
 import { message } from "../../../compiler/passes/rule.ts";
-import { isLasting } from "../../../view/cluster/disks.ts";
+import { areFoldersGuessed, isLasting } from "../../../view/cluster/disks.ts";
+import { holdsSeaweedData } from "../../../view/cluster/seaweedfs.ts";
 import { mountOf, placeOf } from "../../../view/paths.ts";
 import { currentText } from "../../../view/value.ts";
 import {
@@ -60,7 +61,10 @@ export const unmountedData = defineFileRule({
       .filter((store) => volumeCanHelp(context.view, store))
       .filter((store) => isFullyRead(context, store) || isLostWhateverIsUnread(context, store));
     reportTemporaryFolders(context, stores);
-    for (const server of context.servers) reportLostData(context, server, stores);
+
+    // A SeaweedFS whose servers run apart counts as an external store, although the files have its disks.
+    const apart = context.view.neighbours.filter((one) => one.count > 0 && holdsSeaweedData(one));
+    for (const server of [...context.servers, ...apart]) reportLostData(context, server, stores);
   },
 });
 
@@ -89,7 +93,12 @@ function reportLostData(context: Context, server: Workload, stores: readonly Sto
   });
   const [first] = lost;
   if (first === undefined) return;
-  const what = listed(lost.map(({ store, disk }) => `${contents[store.kind]} in ${disk.path}`));
+  const what = listed(
+    lost.map(
+      ({ store, disk }) =>
+        contents[store.kind] + (isKnownPath(server, disk) ? ` in ${disk.path}` : ""),
+    ),
+  );
   // Settings that were not read may still choose another queue.
   const isCertain = isFullyRead(context, first.store) || first.store.kind !== "queue";
   // An embedded etcd needs a remedy of its own. It comes last, because it refers to the volume of the others.
@@ -106,6 +115,11 @@ function reportLostData(context: Context, server: Workload, stores: readonly Sto
     help: `For "${server.name}", ${[...remedies].join(", and ")}.`,
     severity: context.environment === "production" && isCertain ? "error" : undefined,
   });
+}
+
+/** A server without any volume loses its data wherever that is, but the path may be a guess. */
+function isKnownPath(server: Workload, { path }: Disk): boolean {
+  return path !== "unknown" && !areFoldersGuessed(server);
 }
 
 /** `unwritable-data` reports such a volume, except in the pods that an installer creates. */
@@ -156,13 +170,17 @@ function hidesNoMount({ hides, cause }: Unread): boolean {
 function remedyFor(
   { spell, view }: LintContext,
   server: Workload,
-  { store, disk: { path } }: LostData,
+  { store, disk }: LostData,
 ): string {
+  const { path } = disk;
   if (path.endsWith("default.etcd"))
     return "set the variable ETCD_DATA_DIR to a folder inside a volume";
   // The format's field for a disk. In Helm values, its path has the name of the queue.
   const field = spell("disk", server)?.replace("QUEUE", storeOf(view, "queue")?.product ?? "");
   if (!server.isInstalled) {
+    if (!isKnownPath(server, disk))
+      return `mount a volume at its data folder${path.startsWith("/") ? ` (usually ${path})` : ""} in \`${field}\``;
+
     const isInMilvusFolder = store.placement === "inside" && path.startsWith("/var/lib/milvus/");
     const others = server.mounts.filter((one) => one.path.startsWith("/") && mayHoldData(one));
     const wrong =
