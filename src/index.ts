@@ -198,7 +198,13 @@ async function checkYaml(
   const { environment, milvus, chart, merge } = options;
   const load = loaderOf(files, options.files);
   return lint(files, {
-    optionsOf: () => ({ environment, milvus, chart, isValues: chart !== undefined }),
+    optionsOf: () => ({
+      environment,
+      milvus,
+      chart,
+      isValues: chart !== undefined,
+      isFound: false,
+    }),
     merge,
     load,
     entries: targetEntries,

@@ -56,6 +56,8 @@ export interface Given {
   readonly counterpart?: readonly YamlFile[] | undefined;
   /** A file may be taken for what its name says. Not for `import` and `build`, which act on the result. */
   readonly trustsNames?: boolean | undefined;
+  /** The user has named the file, so fewer signs of Milvus are enough than in a search. */
+  readonly isNamedByUser?: boolean | undefined;
   /** A placeholder such as `${BUCKET}` is read as plain text. That is enough to compare two versions of a template. */
   readonly keepsPlaceholders?: boolean | undefined;
   /** Nothing says that the files start together. Their tool may be given further ones. */
@@ -228,6 +230,8 @@ export interface Workload {
   readonly mounts: readonly Mount[];
   /** What is reachable from outside: host ports, node ports and load balancers. */
   readonly ports: readonly Port[];
+  /** The ports that the files ask for in vain, because all of its networks are internal. */
+  readonly unreachablePorts?: readonly Port[];
   /** Memory is in bytes and CPU in cores, as decimal numbers. */
   readonly limits: Resources;
   readonly requests: Resources;

@@ -76,7 +76,7 @@ export async function notWholeDeployment(
   entries: readonly Format[],
   { load, chart, milvus }: Given,
 ): Promise<readonly Obstacle[]> {
-  const optionsOf = () => ({ chart, milvus, isValues: chart !== undefined });
+  const optionsOf = () => ({ chart, milvus, isValues: chart !== undefined, isFound: false });
   const found = await findDeployments([sources], { entries, load, optionsOf });
   const obstacles = found.flatMap((deployment) => {
     if (deployment.state === "other-chart") return [otherChart(deployment.at)];

@@ -21,6 +21,7 @@ import { releasesWithin } from "./releases.ts";
 import { deploysMilvus, deploysStore, hasNameOfMilvus } from "./signs.ts";
 import { folderOf, mainFileOf, unitsOf } from "./units.ts";
 import { withVariants } from "./variants.ts";
+import { otherVendorAt } from "./vendors.ts";
 
 /** Says what each file is. Only files of the same group can be parts of one deployment. */
 export async function findDeployments(
@@ -50,8 +51,11 @@ async function findInGroup(
   search: Search,
 ): Promise<readonly FoundDeployment[]> {
   const units = await unitsOf(files, search, ({ source }) => {
-    const { isValues, chart, defaultChart } = search.optionsOf(source);
-    return isValues ? (chart ?? defaultChart) : undefined;
+    const { isValues, chart, defaultChart, isFound } = search.optionsOf(source);
+    return {
+      chart: isValues ? (chart ?? defaultChart) : undefined,
+      isNamedByUser: isFound === false,
+    };
   });
   const found: FoundDeployment[] = [];
   for (const { entry, files: named } of units) {
@@ -107,9 +111,9 @@ function withChart({ sources, reading, view }: ReadUnit, search: Search): FoundD
   let chartLimit: ChartLimit | undefined;
   if (view.isChartAssumed) {
     const releases = releasesOf(own, search.releases, search.load);
-    const other = releases.every(({ publisher }) => publisher === "other") && releases[0];
-    if (other && !options.isValues)
-      return { state: "other-chart", sources, diagnostics: [], at: other.at };
+    const isOther = releases.every(({ publisher }) => publisher === "other");
+    const at = isOther && (releases[0]?.at ?? otherVendorAt(reading.files, search.load));
+    if (at && !options.isValues) return { state: "other-chart", sources, diagnostics: [], at };
     const [named, another] = new Set(releases.map((release) => release.chart));
     chart = (another ? undefined : named) ?? options.defaultChart;
     const limits = uniqueBy(releases, (release) => release.chartLimit?.version);

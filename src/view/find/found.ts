@@ -12,7 +12,7 @@ export interface FileFacts extends Pick<Given, "milvus" | "chart"> {
   readonly defaultChart?: string | undefined;
   /** The user says that the file has values of the chart, however short it is. */
   readonly isValues?: boolean | undefined;
-  /** milvusc or a hook chose the file, and the user did not name it. */
+  /** milvusc or a hook chose the file, and the user did not name it. False if the user did. */
   readonly isFound?: boolean | undefined;
 }
 

@@ -37,16 +37,16 @@ export function folderOf({ name }: SourceFile): string {
 }
 
 /**
- * Each file is a deployment, unless its format spreads one over the files of a folder. `chartOf` gives a chart for the
+ * Each file is a deployment, unless its format spreads one over the files of a folder. `factsOf` gives a chart for the
  * files that are known to be its values.
  */
 export async function unitsOf(
   files: readonly YamlFile[],
   { entries, merge, load }: Grouping,
-  chartOf: (file: YamlFile) => string | undefined,
+  factsOf: (file: YamlFile) => Pick<Given, "chart" | "isNamedByUser">,
 ): Promise<readonly Unit[]> {
   const given = (file: YamlFile | undefined) => ({
-    chart: file && chartOf(file),
+    ...(file && factsOf(file)),
     load,
     trustsNames: true,
   });

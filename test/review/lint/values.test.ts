@@ -26,6 +26,52 @@ test("short values are checked if the tag, the image or the path names Milvus", 
   );
 });
 
+test.each([
+  ["cluster: { enabled: true }\nqueryNode: { replica: 3 }", "replica"],
+  ["queryNode: { replica: 3 }", "replica"],
+  ["standalone: { resource: { limits: { cpu: 1 } } }", "resource"],
+])("short values that the user names are checked: %s", async (text, key) => {
+  expect(await found(text)).toContain(`unknown-chart-key ${key}`);
+});
+
+test.each([
+  "queryNode: { replicaCount: 3 }",
+  "queryNode: { mmap: { vectorField: true } }",
+  "dataNode: { size: 3 }\nnameNode: { size: 1 }",
+])("the same sections in another kind of file are not checked: %s", async (text) => {
+  expect((await found(text)).join()).toMatch(/^(?:no-milvus|partly-checked \w+)$/);
+});
+
+const forked =
+  "cluster: { enabled: true }\netcd: { replicaCount: 1 }\nminio: { rootUser: admin }\n";
+
+test.each([forked, `milvus:\n${forked.replace(/^(?=.)/gm, "  ")}`])(
+  "values with the login for SUSE's registry are not judged as ours: %s",
+  async (text) => {
+    const withSecret = (name) => `global: { imagePullSecrets: [${name}] }\n${text}`;
+    expect(await found(withSecret("ours"))).toContain("unknown-chart-key rootUser");
+    expect((await found(withSecret("application-collection"))).join()).toMatch(
+      /^partly-checked [^,]*$/,
+    );
+  },
+);
+
+test.each([
+  ["oci://dp.apps.rancher.io/charts", "values.yaml", false],
+  ["oci://dp.apps.rancher.io/charts", "other.yaml", true],
+  ["https://zilliztech.github.io/milvus-helm", "values.yaml", true],
+  ["oci://mirror.example.com/charts", "values.yaml", true],
+])("Terraform installs from %s with %s: values.yaml is ours is %s", async (url, name, isOurs) => {
+  const release = `resource "helm_release" "milvus" {
+  repository = "${url}"
+  chart      = "milvus"
+  values     = [file("\${path.module}/${name}")]
+}`;
+  const findings = await found(forked, { files: { "main.tf": release } });
+  expect(findings).toContain(isOurs ? "unknown-chart-key rootUser" : `partly-checked ${url}`);
+  expect(findings.length > 1).toBe(isOurs);
+});
+
 test("a file whose name says so is values of Milvus, even if the chart reads little of it", async () => {
   const text =
     "service: { type: ClusterIP }\nimage: { tag: 2.2.9 }\npersistence: { enabled: false }";

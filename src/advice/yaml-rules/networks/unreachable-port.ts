@@ -11,18 +11,10 @@ export const unreachablePortInYaml = defineYamlCheck(unreachablePort, {
     right: withNetwork(false),
   },
   check(context) {
-    for (const {
-      name,
-      component,
-      networks,
-      ports: [port],
-    } of judgedServices(context)) {
-      if (
-        port === undefined ||
-        networks.length === 0 ||
-        !networks.every(({ isInternal }) => isInternal)
-      )
-        continue;
+    for (const { name, component, networks, unreachablePorts } of judgedServices(context)) {
+      const port = unreachablePorts?.[0];
+      if (port === undefined) continue;
+
       const params = { component: name, networks: networks.map(({ key }) => key).join(", ") };
       // Only a warning, because the containers start and reach each other.
       context.report(networks.length > 1 ? "several" : "one", {

@@ -16,7 +16,9 @@ type NamedValue = readonly [name: string, value: Value];
 const open = "$";
 
 const hostAndPort = /(?<![\w.$-])([\w.$-]+):(\d+|\$)(?![\w@])/g;
-const addressName = /host|addr|endpoint|ur[li]|server|(?:^|_)ip(?:_|$)/i;
+const addressName = /host|addr|endpoint|ur[li](?!t)|server|(?:^|_)ip(?:_|$)/i;
+/** The last word says what a variable holds, so `S3_SERVER_PASSWORD` is no address. */
+const credentialName = /(?:pass(?:word|wd)?|secret|token|key(?:_?id)?|user(?:_?name)?)$/i;
 
 export function refuseClientsOfHostPort(context: LintContext, server: Workload, port: Port): void {
   const { view } = context;
@@ -80,7 +82,7 @@ function findAddressOfHost(
       );
 
     const host = text.replace(/^\w+:\/\/|\/.*/g, "");
-    const isAddress = client !== server && addressName.test(name);
+    const isAddress = client !== server && addressName.test(name) && !credentialName.test(name);
     return isAddress && (isAboutServer || hasPortApart) && mayBeHost(host, value);
   };
   return values.find(mayDial)?.[0];

@@ -85,6 +85,9 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     currentText(valueAt(project, one)),
   );
   const envFiles = readVariableFiles(itemsAt(node, "env_file"), project);
+  const ports = itemsAt(node, "ports").flatMap((one) => portsOf(one, project));
+  // Docker publishes no port of a container that is only on internal networks.
+  const isCutOff = networks.length > 0 && networks.every(({ isInternal }) => isInternal);
   const workload = {
     name,
     ...identity,
@@ -102,7 +105,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
       ),
       mounts,
     }),
-    ports: itemsAt(node, "ports").flatMap((one) => portsOf(one, project)),
+    ports,
     limits: { ...resourcesOf(node, project, "limits"), gpu: gpusOf(node) },
     requests: resourcesOf(node, project, "reservations"),
     containerName: value("container_name"),
@@ -118,7 +121,11 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     isRolling: false,
     isTask: mayEnd && identity.product === undefined,
   };
-  return { ...workload, definition: definitionOf(workload, envFiles, project) };
+  return {
+    ...workload,
+    ...(isCutOff && { ports: [], unreachablePorts: ports }),
+    definition: definitionOf(workload, envFiles, project),
+  };
 }
 
 /** A service that is built here is Milvus if its name and its variables say so. */

@@ -3,6 +3,7 @@
 import { spanOf } from "../../../base/text/source.ts";
 import { type ChartLimit, findChartLimit } from "../../../catalog/charts/assumed.ts";
 import { chartFor, chartNamed, isKnownChart } from "../../../catalog/charts/index.ts";
+import { findKey } from "../../../catalog/configuration.ts";
 import { stableVersion } from "../../../catalog/version.ts";
 import { fileBeside, wayToParentChart } from "../../find/charts.ts";
 import { knownAt, objectsIn } from "../../kubernetes/objects.ts";
@@ -32,6 +33,7 @@ export function recognizes(files: readonly YamlFile[], given: Given = {}): boole
   if (values.some((one) => isMilvusValues(one) || isShortValues(one))) return true;
   const isMeant = (one: YamlNode) =>
     isCalledValues(one) ||
+    (given.isNamedByUser && hasRoleValues(one)) ||
     (chart !== undefined && textAt(one, "image", "repository")?.endsWith("milvusdb/milvus"));
   if (given.trustsNames && !owner && objectsIn(files).length === 0 && values.some(isMeant))
     return true;
@@ -130,6 +132,7 @@ const certain = `${unique} externalPulsar mixCoordinator rootCoordinator queryCo
   queryNode/replicas queryNode/resources indexNode/replicas dataNode/replicas streamingNode/replicas attu/enabled
   externalS3/bucketName standalone/persistence/persistentVolumeClaim`;
 const modes = "cluster/enabled standalone/resources standalone/persistence pulsar/enabled";
+const nodes = "queryNode dataNode indexNode streamingNode";
 const stores =
   "etcd/replicaCount etcd/enabled etcd/persistence minio/mode minio/persistence externalS3 externalEtcd";
 
@@ -148,6 +151,7 @@ function isMilvusValues(values: YamlNode): boolean {
   const [mode, store] = [count(values, modes), count(values, stores)];
   if (flagAt(values, "enabled") === false) return false;
   if (count(values, certain) > 0 || (mode > 0 && mode + store > 1)) return true;
+  if (get(values, "cluster", "enabled") && count(values, nodes) > 0) return true;
   return (
     mode + store > 0 &&
     leavesOf(values).every(([path, { value }]) => value === null || reads(...path))
@@ -174,13 +178,28 @@ function isShortValues(values: YamlNode): boolean {
       ? /^v2\.[2-6]\.\d+$|^v3\.0\.\d+$/.test(textAt(values, "image", "tag") ?? "") ||
         /milvus/i.test(path)
       : repository.endsWith("milvusdb/milvus");
-  const sections = entriesAt(values).map(([key]) => key.split(".")[0] ?? "");
   const hasKey = count(values, `${modes} ${stores} cluster.enabled standalone/enabled`) > 0;
   // The values of a chart of one's own are called values.yaml.
   const isMeant = /milvus.*values|values.*milvus/i.test(path.split("/").at(-1) ?? "");
+  return isNamed && (hasKey || isMeant) && fitsChart(values);
+}
+
+/** Whether values have a section for one of Milvus' roles, even if each key in it is misspelled. */
+function hasRoleValues(values: YamlNode): boolean {
+  const isOfOtherFile = ([path]: readonly [readonly string[], YamlNode]): boolean =>
+    !reads(...path) &&
+    (path[1] === "replicaCount" || findKey(stableVersion, path.join(".")) !== undefined);
+  // Bitnami's values and milvus.yaml have the same sections.
   return (
-    isNamed &&
-    (hasKey || isMeant) &&
+    count(values, `${nodes} standalone proxy/replicas proxy/resources`) > 0 &&
+    !leavesOf(values).some(isOfOtherFile) &&
+    fitsChart(values)
+  );
+}
+
+function fitsChart(values: YamlNode): boolean {
+  const sections = entriesAt(values).map(([key]) => key.split(".")[0] ?? "");
+  return (
     flagAt(values, "enabled") !== false &&
     !isForeign(values) &&
     sections.filter((key) => reads(key)).length * 2 > sections.length
