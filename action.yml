@@ -23,8 +23,8 @@ inputs:
     description: Set to false to stop milvusc from running kustomize or helm, even if the runner has them
     default: "true"
   fail-on-risk:
-    description: Set to data to also fail the job on warnings about data loss, or to start to include warnings about startup failures too
-    default: ""
+    description: Warnings about data loss fail the job. Set to start to also fail it on warnings about startup failures
+    default: data
 runs:
   using: composite
   steps:

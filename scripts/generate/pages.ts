@@ -44,7 +44,10 @@ export function commandsPage(): string {
       ["Code", "Meaning"],
       [
         ["0", "success"],
-        ["1", "a file has errors, or `--strict`, `--check` or `--fail-on` found a problem"],
+        [
+          "1",
+          "a file has errors, `check` found data at risk, or `--strict`, `--check` or `--fail-on` found a problem",
+        ],
         ["2", "the command line is invalid, or a file can't be read"],
         ["70", "a bug in milvusc"],
       ],
@@ -91,7 +94,7 @@ matters and what to do about it. On the website, each code links to that explana
 | Severity | Meaning | Exit code of \`check\` |
 |---|---|---|
 | error | The cluster won't start or work, will lose data, or exposes something that must stay private. | 1 |
-| warning | The cluster works, but it goes against good practice, or a setting has no effect. | 0, or 1 with \`--strict\` |
+| warning | The cluster works, but it goes against good practice, or a setting has no effect. | 0, or 1 if it can lose data or with \`--strict\` |
 | note | Nothing is wrong. Notes that need no action only appear with \`check --verbose\`. | 0 |
 
 Some severities depend on whether the cluster's \`environment\` is \`development\`, \`test\` or \`production\`. For example,

@@ -90,12 +90,12 @@ describe("its check", () => {
     return { status, stdout };
   }
 
-  test("finds the deployments of a repository, reads its project file, and can fail on a risk", () => {
+  test("finds the deployments of a repository, reads its project file, and fails for data at risk", () => {
     // In our own checkout, Git tracks the files that the fixture ignores.
     const files = mkdtempSync(join(tmpdir(), "milvusc-repository-"));
     onTestFinished(() => rmSync(files, { recursive: true }));
     cpSync(join(root, "fixtures/repository"), files, { recursive: true });
-    const { status, stdout } = check({ files, "fail-on-risk": "data" });
+    const { status, stdout } = check({ files });
     expect(status).toBe(1);
     expect(stdout).toContain("title=unmounted-data");
     expect(stdout).not.toMatch(/::error|missing-restart-policy/);

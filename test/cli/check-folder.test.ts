@@ -35,7 +35,7 @@ async function found(files, words = ["."], options = {}) {
 test("the output for a whole repository is that of the golden", async () => {
   const { exit, errors } = await milvusc(["check", "."], { files: repository });
   if (process.env.UPDATE === "1") fs.writeFileSync(`${fixture}.txt`, errors);
-  expect([exit, errors]).toEqual([0, fs.readFileSync(`${fixture}.txt`, "utf8")]);
+  expect([exit, errors]).toEqual([1, fs.readFileSync(`${fixture}.txt`, "utf8")]);
 });
 
 const summaryOf = (report: string) => report.match(/^checked .*/gm);
@@ -216,8 +216,9 @@ describe("a file without Milvus", () => {
 });
 
 test.each([
-  [{ etcd: "volumes:" }, [], 0],
+  [{ etcd: "volumes:" }, [], 1],
   [{ etcd: "volumes:" }, ["--fail-on", "data"], 1],
+  [{ etcd: "volumes:" }, ["--fail-on", "start"], 1],
   [{ minio: "image: minio/minio:RELEASE.2024-12-18T13-15-44Z" }, ["--fail-on", "data"], 0],
   [{ minio: "image: minio/minio:RELEASE.2024-12-18T13-15-44Z" }, ["--fail-on", "start"], 1],
 ])("%j with %j exits with %i", async (example, flags, exit) => {

@@ -163,7 +163,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     expect(passed.isGood, lastOf(passed, 30)).toBe(true);
   }, 120_000);
 
-  test("in a repository of YAML, the hook shows what can lose data, and fails only if asked to", async () => {
+  test("in a repository of YAML, the hook fails for what can lose data, without any arguments", async () => {
     const shop = join(work, "shop");
     cpSync(join(root, "fixtures/repository"), shop, { recursive: true });
     const hooked = async (args: string, ...files: string[]) => {
@@ -174,11 +174,11 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
       return await command(["env", home, preCommit, "run", ...files], { cwd: shop });
     };
     await git(shop, "init", "--quiet");
-    const passed = await hooked("", "--all-files");
-    expect(passed.isGood, lastOf(passed, 30)).toBe(true);
-    expect(passed.output).toMatch(/^milvusc check \(YAML\)\.+Passed$/m);
-    expect(passed.output).toMatch(/warning\[unmounted-data\].*= risk: may cause data loss/s);
-    expect(passed.output).not.toMatch(/no-milvus|third_party|missing-restart-policy|tmpl/);
+    const failed = await hooked("", "--all-files");
+    expect(failed.isGood, lastOf(failed, 30)).toBe(false);
+    expect(failed.output).toMatch(/^milvusc check \(YAML\)\.+Failed$/m);
+    expect(failed.output).toMatch(/warning\[unmounted-data\].*= risk: may cause data loss/s);
+    expect(failed.output).not.toMatch(/no-milvus|third_party|missing-restart-policy|tmpl/);
     const alone = await hooked("", "--files", "charts/wiki/values.tmpl.yaml");
     expect([alone.isGood, alone.output.includes("no-milvus")]).toEqual([true, false]);
     expect((await hooked("--fail-on, data", "--all-files")).isGood).toBe(false);

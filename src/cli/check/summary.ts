@@ -1,5 +1,5 @@
 /** The last line of `check`: what was checked, what was found, and what could not be checked. */
-import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import type { Tally } from "../../review/check/run.ts";
@@ -44,10 +44,18 @@ export function summaryOf(
     excluded > 0 && `.milvusc.yaml excludes ${counted(excluded, "file")}`,
     skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
     diagnostics.length > 0 && describeFixes(offer),
+    describeDataFailure(diagnostics),
     failsForGap && describeStrictFailure(tally),
   ]
     .filter(Boolean)
     .join("; ");
+}
+
+/** Other warnings pass, so an exit code of 1 without any error needs its reason. */
+function describeDataFailure(diagnostics: readonly Diagnostic[]): string | undefined {
+  const codes = new Set(diagnostics.filter(({ harm }) => harm === "data").map(({ code }) => code));
+  if (codes.size === 0 || hasErrors(diagnostics)) return undefined;
+  return `data is at risk, so the check fails until you fix or \`allow\` ${listed([...codes])}`;
 }
 
 function describeStrictFailure({ missed = [] }: Tally): string {

@@ -61,7 +61,8 @@ export const check: Command = {
       "content. It also accepts a JSON file that `build --emit ir` wrote in any release of milvusc.",
     "To exclude paths or accept findings, use the project file .milvusc.yaml. See `milvusc explain checking-yaml`.",
     "The pretty format is written to standard error, and all other formats to standard output. The exit code " +
-      "is 1 if there are errors. To learn more about a finding, run `milvusc explain CODE`.",
+      "is 1 if there are errors, or warnings about data loss. To learn more about a finding, run " +
+      "`milvusc explain CODE`.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE or DIR" },
   options: [
@@ -95,7 +96,7 @@ export const check: Command = {
       value: "RISK",
       choices: ["data", "start"],
       summary:
-        "exit with code 1 on warnings about data loss (`data`), or also startup and connection failures (`start`)",
+        "exit with code 1 on warnings about data loss (`data`, the default), or also startup and connection failures (`start`)",
     },
     {
       name: "against",
@@ -356,7 +357,7 @@ async function finish(
   const showsAll = !isPretty || call.has("verbose");
   const { old, ...verdict } = verdictOf(outcome, {
     isStrict: call.has("strict"),
-    failOn: call.value("fail-on") as Harm | undefined,
+    failOn: (call.value("fail-on") ?? "data") as Harm,
     shortens: !showsAll && !call.has("against"),
     showsAll,
   });

@@ -16,7 +16,8 @@ const notice = defineNotices({
 
 export interface Policy {
   readonly isStrict: boolean;
-  readonly failOn: Harm | undefined;
+  /** Warnings with this harm fail the run, as those that can lose data always do. */
+  readonly failOn: Harm;
   /** Whether harmless findings with the same message share one block. */
   readonly shortens: boolean;
   /** Whether minor findings, and notes that ask for nothing, are reported too. */
@@ -66,6 +67,6 @@ export function verdictOf(
 }
 
 function fails({ severity, harm }: Diagnostic, { isStrict, failOn }: Policy): boolean {
-  const isRisky = failOn !== undefined && (harm === "data" || harm === failOn);
+  const isRisky = harm === "data" || harm === failOn;
   return isRisky || severity === "error" || (isStrict && severity === "warning");
 }
