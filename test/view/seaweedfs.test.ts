@@ -197,7 +197,7 @@ describe("diff", () => {
     const old = compose(filerWithDatabase);
     const files = { "old.yaml": old, "new.yaml": old.replace("./volume:", "./other:") };
     const { output } = await milvusc(["diff", ...Object.keys(files)], { files });
-    expect(output).toContain("./other");
+    expect(output).toContain('will stop using the folder "./volume"');
     expect(output).not.toContain("separate database");
   });
 
