@@ -7,9 +7,11 @@ import { runs } from "../generator/runs.ts";
 import { milvusc } from "../support/command-line.ts";
 import { frozenText, programs, releases } from "./releases.ts";
 
-test.each(programs)("$name of $release passes, and --fix leaves it alone", async ({ files }) => {
+test.each(programs)("$name of $release opens, and --fix leaves it alone", async ({ files }) => {
   const ran = await milvusc(["check", "--fix", "ir.json"], { files });
-  expect(ran.exit, ran.errors).toBe(0);
+  // Some of these clusters can lose data, for example through a queue's size limit. Nothing else may fail the check.
+  expect(ran.errors).not.toMatch(/^error/m);
+  expect(ran.exit, ran.errors).toBe(ran.errors.includes("= risk: may cause data loss") ? 1 : 0);
   expect(ran.files).toEqual(files);
 });
 
