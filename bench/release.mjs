@@ -3,11 +3,13 @@
  * depends on what the cache of compiled code holds, so each program runs from a fresh copy that has run all commands, or
  * none with `--new`.
  */
+
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { frozenText } from "../test/compat/releases.ts";
 import { composeOf, count, describeMachine, median, program, timed, worked } from "./lib.mjs";
 
 const [other] = process.argv.slice(2);
@@ -16,8 +18,11 @@ const measure = process.argv.includes("--cpu") ? worked : timed;
 const folder = mkdtempSync(join(tmpdir(), "milvusc-bench-"));
 // Not inside `folder`: below a Compose file, `build` would also read that as the file of an application.
 const outputs = mkdtempSync(join(tmpdir(), "milvusc-bench-"));
-const fixture = (name) => fileURLToPath(new URL(`../fixtures/${name}/main.mvs`, import.meta.url));
-const [small, large] = ["valid/distributed-one-line", "releases/6148f940/production"].map(fixture);
+const small = fileURLToPath(
+  new URL("../fixtures/valid/distributed-one-line/main.mvs", import.meta.url),
+);
+const large = join(outputs, "production.mvs");
+writeFileSync(large, frozenText("40647c7d", "production/main.mvs"));
 const compose = join(folder, "compose.yaml");
 
 const allCommands = [

@@ -19,7 +19,9 @@ export async function bundleInChunks({ entry, scripts, plugins, ...options }) {
     plugins,
     format: "esm",
     splitting: true,
+    // The names that chunks export stay as this run leaves them. `withRequire` needs the usual layout.
     minify: false,
+    minifyIdentifiers: options.minify,
     sourcemap: "inline",
     write: false,
   });
@@ -62,18 +64,22 @@ function assignChunks(outputs, scripts) {
   return homes;
 }
 
-/** Returns a module through which the other scripts load this script's chunks. */
+function chunksOf(script, homes) {
+  return [...homes.keys()].filter((chunk) => homes.get(chunk) === script);
+}
+
+/** Returns a module through which the other scripts load this script's chunks, by their position. */
 function listChunks(script, homes) {
-  const own = [...homes].filter(([, home]) => home === script);
-  const loaders = own.map(([chunk]) => `"${chunk}": () => require("./${chunk}")`);
-  return `module.exports = { ${loaders.join(", ")} };\n`;
+  const loaders = chunksOf(script, homes).map((chunk) => `() => require("./${chunk}")`);
+  return `module.exports = [${loaders.join(", ")}];\n`;
 }
 
 function asCommonJs(script, chunks, homes) {
-  const redirect = (call, chunk) =>
-    (homes.get(chunk) ?? script) === script
-      ? call
-      : `require("./${homes.get(chunk)}.js")["${chunk}"]()`;
+  const redirect = (call, chunk) => {
+    const home = homes.get(chunk) ?? script;
+    if (home === script) return call;
+    return `require("./${home}.js")[${chunksOf(home, homes).indexOf(chunk)}]()`;
+  };
 
   return {
     name: "as-commonjs",
