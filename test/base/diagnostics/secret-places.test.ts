@@ -237,8 +237,14 @@ test.each(targets)("each place in the YAML of %s", async (target) => {
   const [old, current] = [await emit(target, 1), await emit(target, 2)];
   const place = ["--release", "shop", "--namespace", "shop"];
 
-  for (const [title, change] of Object.entries(yamlSpellings)) {
+  for (const [index, [title, change]] of Object.entries(yamlSpellings).entries()) {
     const text = respell(current.yaml, change);
+    expect(leaksIn(await renderFindingsAt({ name: "compose.yaml", text })), title).toEqual([]);
+
+    // All commands ask the same reader for a file's secrets. So Compose tries them with each spelling, and the
+    // other three targets with a third of the spellings each.
+    if (target !== "compose" && index % 3 !== targets.indexOf(target) % 3) continue;
+
     const files = { "old/compose.yaml": respell(old.yaml, change), "new/compose.yaml": text };
     const leaks = await leaksOf(createMemoryHost({ files }), [
       ...inFormats(findingFormats, "check", "new/compose.yaml", "--as", "production"),
@@ -251,7 +257,6 @@ test.each(targets)("each place in the YAML of %s", async (target) => {
         ...(target === "compose" ? ["--verbose"] : place),
       ],
     ]);
-    leaks.push(...leaksIn(await renderFindingsAt({ name: "compose.yaml", text })));
 
     if (target === "compose") {
       const { seen } = await observeWith(docker([]), ["compose.yaml"], {

@@ -2,11 +2,14 @@
  * A secret under a random name, in each place where a value can come from, appears in no output of any command. Known
  * public values stay readable.
  */
+
 import { readdirSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { masked } from "../../../src/base/diagnostics/secrets/hide.ts";
 import { secretsOf } from "../../../src/base/diagnostics/secrets/known.ts";
 import { kindToHide } from "../../../src/base/diagnostics/secrets/names.ts";
+import { asProgram } from "../../../src/compiler/syntax/secrets.ts";
 import { render } from "../../../src/index.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { asSettings, asYaml } from "../../../src/view/yaml.ts";
@@ -52,8 +55,9 @@ const plants = fc.array(fc.tuple(name, form), { minLength: 12, maxLength: 12 }).
     })),
 );
 
+/** One draw shows that a command hides what it should. The last test tries many names, at the function that decides. */
 function forRandomNames(check: (plantsOf: (version: number) => Plant[]) => Promise<void>) {
-  const numRuns = process.env.EVERY ? 20 : 2;
+  const numRuns = process.env.EVERY ? 20 : 1;
   return fc.assert(fc.asyncProperty(plants, check), {
     seed: 1,
     numRuns,
@@ -426,4 +430,20 @@ test("each variable that milvusc generates is known", () => {
       .map(({ start, end }) => source.text.slice(start - 40, end));
   });
   expect(hidden).toEqual([]);
+});
+
+test("any name is hidden, in each place of a cluster file and of YAML", async () => {
+  const property = fc.property(plants, (plantsOf) => {
+    const planted = plantsOf(1);
+    const sources = [
+      ...targets.map((target) =>
+        asProgram({ name: "a.mvs", text: clusterFiles(target, planted)["cluster.mvs"] }),
+      ),
+      ...Object.values(yamlFiles).map(({ main, filesOf }) =>
+        asYaml({ name: main, text: filesOf(planted)[main] }),
+      ),
+    ];
+    expect(sources.flatMap((source) => leaksIn(masked(source).text))).toEqual([]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 30 });
 });

@@ -5,7 +5,9 @@ import { milvuscOn } from "../../support/command-line.ts";
 import { headingOf, lastLineOf, linesWith } from "../../support/printed.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
-async function installed(text, files = {}) {
+async function installed(text, files) {
+  if (files === undefined) return await World.installed(text, 3600);
+
   const world = new World(text, files);
   const { exit, said } = await world.apply();
   expect(exit, said).toBe(0);

@@ -4,12 +4,7 @@ import { stableVersion } from "../../../src/catalog/version.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { program, targets, World } from "./world.ts";
 
-async function install(text: string): Promise<World> {
-  const world = new World(text);
-  const { exit, said } = await world.apply();
-  expect(exit, said).toBe(0);
-  return world;
-}
+const install = World.installed;
 
 async function refusalsOf(world: World): Promise<readonly string[]> {
   const { output, changed } = await world.apply(["--yes", "--format", "json"]);

@@ -2,21 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { program, World } from "./world.ts";
 
-const installed = new Map<string, Promise<World>>();
-
-/** Returns a cluster that has been running for an hour. */
-async function install(target, statements = "", options = {}) {
-  const text = program(target, statements, options);
-  const create = async () => {
-    const world = new World(text);
-    const { exit, said } = await world.apply();
-    expect(exit, said).toBe(0);
-    world.time += 3600;
-    return world;
-  };
-  if (!installed.has(text)) installed.set(text, create());
-  return (await installed.get(text)).copy();
-}
+const install = (target, statements = "", options = {}) =>
+  World.installed(program(target, statements, options), 3600);
 
 async function readStatus(world) {
   const status = JSON.parse((await world.status(["--format=json"])).output);

@@ -5,11 +5,7 @@ import { headingOf } from "../../support/printed.ts";
 import { addLock } from "./refusals/example.ts";
 import { program, World } from "./world.ts";
 
-async function install(target) {
-  const world = new World(program(target));
-  expect((await world.apply()).exit).toBe(0);
-  return world;
-}
+const install = (target) => World.installed(program(target));
 
 async function expectRefusal(world, code) {
   const { exit, changed, said } = await world.destroy(["--yes"]);

@@ -45,15 +45,10 @@ async function succeed(world) {
   return result;
 }
 
-const worlds = new Map();
 async function installed(text) {
-  if (!worlds.has(text)) {
-    const world = new World(text);
-    await succeed(world);
-    createClaims(world);
-    worlds.set(text, world);
-  }
-  return worlds.get(text).copy();
+  const world = await World.installed(text);
+  createClaims(world);
+  return world;
 }
 
 /** As `compose down`, `helm uninstall` and `kubectl delete`. */

@@ -75,18 +75,9 @@ function sabotage(world: World): World {
   return world;
 }
 
-const starts = new Map<string, World>();
-
 /** Returns a world in which `good` runs as revision 1, and the cluster file has been changed to `text`. */
 async function changed(target: string, text: string): Promise<World> {
-  if (!starts.has(target)) {
-    const world = new World(good(target));
-    const { exit, said } = await world.apply();
-    expect(exit, said).toBe(0);
-    world.pass(3600);
-    starts.set(target, world);
-  }
-  const world = sabotage((starts.get(target) as World).copy());
+  const world = sabotage(await World.installed(good(target), 3600));
   world.edit(text);
   return world;
 }

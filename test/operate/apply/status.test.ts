@@ -6,11 +6,8 @@ import { status } from "../../../src/cli/commands/status.ts";
 import { answer } from "./refusals/example.ts";
 import { addStore, onKubernetes, program, targets, World } from "./world.ts";
 
-async function install(target, statements = "", options = {}) {
-  const world = new World(program(target, statements, options));
-  expect((await world.apply()).exit).toBe(0);
-  return world;
-}
+const install = (target, statements = "", options = {}) =>
+  World.installed(program(target, statements, options));
 
 async function readStatus(world) {
   const [files, state] = [world.host.files(), world.state()];

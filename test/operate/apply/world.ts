@@ -35,6 +35,8 @@ export function program(
 `;
 }
 
+const installations = new Map<string, Promise<World>>();
+
 export class World {
   time = Date.parse("2026-03-01T12:00:00Z") / 1000;
   readonly kubernetes = new Kubernetes(this);
@@ -59,6 +61,19 @@ export class World {
 
   constructor(text, files = {}) {
     this.clone(text, files);
+  }
+
+  /** Returns a world in which this cluster file has been applied. All tests of a worker share that first `apply`. */
+  static async installed(text: string, secondsAgo = 0): Promise<World> {
+    const install = async () => {
+      const world = new World(text);
+      const { exit, said } = await world.apply();
+      if (exit !== 0) throw new Error(said);
+      return world;
+    };
+    const world = (await installations.getOrInsertComputed(text, install)).copy();
+    if (secondsAgo > 0) world.pass(secondsAgo);
+    return world;
   }
 
   /** A checkout without earlier output. */

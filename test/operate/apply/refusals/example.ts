@@ -15,18 +15,7 @@ export interface Example {
   readonly command?: string;
 }
 
-const installations = new Map<string, World>();
-
-async function install(text: string): Promise<World> {
-  if (!installations.has(text)) {
-    const world = new World(text);
-    const { exit, said } = await world.apply();
-    if (exit !== 0) throw new Error(said);
-    world.pass(3600);
-    installations.set(text, world);
-  }
-  return installations.get(text).copy();
-}
+const install = (text: string) => World.installed(text, 3600);
 
 /** Returns the world just before the refused run. */
 export async function setUp({ installed, program, prepare }: Example): Promise<World> {
