@@ -2,21 +2,21 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { rules } from "../../../src/advice/rules/index.ts";
-import { fileRules } from "../../../src/advice/yaml-rules/index.ts";
-import type { Message } from "../../../src/base/diagnostics/define.ts";
-import { bindCodes } from "../../../src/compiler/bind/diagnostics.ts";
-import { ruleCodes } from "../../../src/compiler/passes/run.ts";
-import { ownValueCodes, passwordFileCodes } from "../../../src/compiler/resolve/own-value-codes.ts";
-import { syntaxCodes } from "../../../src/compiler/syntax/diagnostics.ts";
-import { changeCodes } from "../../../src/review/changes/diagnostics.ts";
-import { allCodes } from "../../../src/review/codes.ts";
-import { targetEntries } from "../../../src/review/targets.ts";
-import { sharedCodes } from "../../../targets/shared/kubernetes/codes.ts";
-import { partialEffectCodes } from "../../../targets/shared/kubernetes/effects/codes.ts";
-import { reachCodes } from "../../../targets/shared/reach/codes.ts";
+import { rules } from "../../src/advice/rules/index.ts";
+import { fileRules } from "../../src/advice/yaml-rules/index.ts";
+import type { Message } from "../../src/base/diagnostics/define.ts";
+import { bindCodes } from "../../src/compiler/bind/diagnostics.ts";
+import { ruleCodes } from "../../src/compiler/passes/run.ts";
+import { ownValueCodes, passwordFileCodes } from "../../src/compiler/resolve/own-value-codes.ts";
+import { syntaxCodes } from "../../src/compiler/syntax/diagnostics.ts";
+import { changeCodes } from "../../src/review/changes/diagnostics.ts";
+import { allCodes } from "../../src/review/codes.ts";
+import { targetEntries } from "../../src/review/targets.ts";
+import { sharedCodes } from "../../targets/shared/kubernetes/codes.ts";
+import { partialEffectCodes } from "../../targets/shared/kubernetes/effects/codes.ts";
+import { reachCodes } from "../../targets/shared/reach/codes.ts";
 
-const root = join(import.meta.dirname, "../../..");
+const root = join(import.meta.dirname, "../..");
 
 /** Messages that cannot appear in a golden, with the reason. */
 const exceptions: Readonly<Record<string, string>> = {
