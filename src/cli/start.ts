@@ -1,10 +1,4 @@
 #!/usr/bin/env node
-/**
- * Starts the program with the V8 code cache of an earlier run, because recompiling takes as long as `milvusc check`.
- *
- * V8 crashes if the cache is damaged or from another Node build (nodejs/node#62781). So each Node executable gets its
- * own cache, with a checksum over program and cache. Without a cache, milvusc just starts more slowly.
- */
 import {
   accessSync,
   constants,
@@ -18,6 +12,13 @@ import {
 import { isAbsolute, join } from "node:path";
 import { Script } from "node:vm";
 import { crc32 } from "node:zlib";
+/**
+ * Starts the program with the V8 code cache of an earlier run, because recompiling takes as long as `milvusc check`.
+ *
+ * V8 crashes if the cache is damaged or from another Node build (nodejs/node#62781). So each Node executable gets its
+ * own cache, with a checksum over program and cache. Without a cache, milvusc just starts more slowly.
+ */
+import { runWithNewerNode } from "./other-node.ts";
 
 /**
  * The cache is rewritten when the compiled code has grown by more than this many bytes. V8 compiles only the functions
@@ -42,9 +43,12 @@ declare const minimumNode: number;
 
 // npm only warns about `engines`, and an older Node would crash somewhere inside the program.
 if (Number.parseInt(process.versions.node, 10) < minimumNode) {
+  const exitCode = runWithNewerNode(minimumNode);
+  if (exitCode !== undefined) process.exit(exitCode);
+
   process.stderr.write(
-    `milvusc: Node.js ${minimumNode} or later is required, but this is ${process.version}. ` +
-      "Update Node.js, or install milvusc's Python wheel, which doesn't need Node.js.\n",
+    `milvusc: Node.js ${minimumNode} or later is required, but ${process.execPath} is ${process.version}, and ` +
+      "there's no newer one on the PATH. Update Node.js, or install milvusc's Python wheel, which doesn't need it.\n",
   );
   process.exit(2);
 }

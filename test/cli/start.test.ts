@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { program } from "../support/built.ts";
 import { linesWith } from "../support/printed.ts";
@@ -67,14 +67,32 @@ function onlyCacheIn(folder: string): string {
   return cache;
 }
 
-test("an older Node.js gets one line that names the required version and the wheel", () => {
-  const old = join(work, "old.cjs");
-  writeFileSync(old, 'Object.defineProperty(process.versions, "node", { value: "24.1.0" });\n');
-  const words = ["--require", old, join(dist, "milvusc.js"), "--version"];
-  expect(spawnSync(process.execPath, words, { encoding: "utf8", env })).toMatchObject({
-    status: 2,
-    stdout: "",
-    stderr: expect.stringMatching(/^milvusc: Node\.js 26 .*wheel.*\n$/),
+describe("an older Node.js", () => {
+  function startOld(path: readonly string[], ...words: string[]) {
+    const old = join(work, "old.cjs");
+    writeFileSync(old, 'Object.defineProperty(process.versions, "node", { value: "24.1.0" });\n');
+    writeFileSync(join(home, "node"), "#!/bin/sh\necho v24.1.0\n", { mode: 0o755 });
+    return spawnSync(process.execPath, ["--require", old, join(dist, "milvusc.js"), ...words], {
+      cwd: dirname(process.execPath),
+      input: invalid,
+      encoding: "utf8",
+      env: { ...env, PATH: path.join(delimiter) },
+    });
+  }
+
+  test("hands the command to a newer one, wherever that is on the PATH", () => {
+    expect(startOld([home, work, dirname(process.execPath)], "check", "-")).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("proxi"),
+    });
+  });
+
+  test("never runs one from a relative folder, and names the required version and the wheel", () => {
+    expect(startOld([home, "."], "--version")).toMatchObject({
+      status: 2,
+      stdout: "",
+      stderr: expect.stringMatching(/^milvusc: Node\.js 26 .*wheel.*\n$/),
+    });
   });
 });
 

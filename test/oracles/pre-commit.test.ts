@@ -7,11 +7,10 @@ import {
   mkdtempSync,
   readFileSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { isSample } from "../generator/runs.ts";
 import { runAction } from "../support/action.ts";
 import { command, commandOrThrow, lastOf } from "../support/command.ts";
@@ -83,15 +82,8 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
 
   let revision: string;
   beforeAll(async () => {
-    // pre-commit prefers `nodejs` to `node`, and that may be the older one of the Linux distribution.
-    const programs = join(work, "bin");
-    mkdirSync(programs);
-    symlinkSync(process.execPath, join(programs, "nodejs"));
-    vi.stubEnv("PATH", `${programs}${delimiter}${process.env.PATH}`);
-
     revision = await snapshot();
   }, 300_000);
-  afterAll(() => vi.unstubAllEnvs());
 
   test("a file with an error stops the commit until it is fixed", async ({ task }) => {
     task.meta.cases = 5;

@@ -65,7 +65,7 @@ test("no file has a banned word", () => {
 
 /** Node's modules for files and programs, with the files that may use them. */
 const gates: Readonly<Record<string, readonly string[]>> = {
-  child_process: ["src/base/host/programs.ts"],
+  child_process: ["src/base/host/programs.ts", "src/cli/other-node.ts"],
   worker_threads: [],
   cluster: [],
   fs: [
