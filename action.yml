@@ -47,10 +47,11 @@ runs:
       id: install
       shell: bash
       working-directory: ${{ github.action_path }}
+      # The build tools are development dependencies, which NODE_ENV=production would leave out.
       # Without the packages that only tests need. The lock file determines the versions of the others.
       run: |
         npm pkg delete devDependencies.{@biomejs/biome,fast-check,playwright-core,vitest}
-        npm install --ignore-scripts --no-audit --no-fund
+        npm install --include=dev --ignore-scripts --no-audit --no-fund
         npm run build
     - name: milvusc check
       shell: bash

@@ -16,7 +16,10 @@ withOracle("action", find, () => {
     run("git", ["clone", join(import.meta.dirname, "../.."), cwd]);
     const { steps } = parse(readFileSync(join(cwd, "action.yml"), "utf8")).runs;
     const install = steps.find(({ id }) => id === "install");
-    const { status, stderr } = run("bash", ["-ec", install.run], { cwd, timeoutSeconds: 300 });
+    const { status, stderr } = run("env", ["NODE_ENV=production", "bash", "-ec", install.run], {
+      cwd,
+      timeoutSeconds: 300,
+    });
     expect(status, stderr).toBe(0);
     const input = "cluster a standalone < milvus 2.6.27 >";
     expect(run("node", ["dist/milvusc.js", "check", "-"], { cwd, input }).status).toBe(0);
