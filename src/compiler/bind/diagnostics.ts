@@ -77,7 +77,7 @@ export const bindCodes = defineCodes({
       count: message`the replica count must be written as x${"count"}`,
       members: message`the replica count must be written as "${"example"}"`,
       unit: message`"${"found"}" means thousandths of a byte; for mebibytes, use "${"meant"}"`,
-      bytes: message`"${"found"}" has no unit, so it means bytes; for gibibytes, use "${"meant"}"`,
+      bytes: message`"${"found"}" has no unit, so it means bytes; write it with one, such as "${"meant"}"`,
       inside: message`"${"found"}" includes a container port, but only the host port is allowed here`,
       range: message`the request in "${"found"}" is larger than the limit`,
       out: message`this folder cannot be used for the generated files: ${"problem"}`,

@@ -72,13 +72,12 @@ export function reportWrongValue(
   }
   if (argument.type === "memory-range" && /^\d+m$/.test(text) && meant !== undefined)
     report("invalid-value", "unit", { at, params: { found: text, meant }, fixes });
-  else if (/^(?:memory-range|quantity)$/.test(argument.type) && /^\d+$/.test(text))
-    report("invalid-value", "bytes", {
-      at,
-      params: { found: text, meant: `${text}Gi` },
-      fixes: [unsafeFix(using(`${text}Gi`), { span: at, text: `${text}Gi` })],
-    });
-  else if (argument.type === "host-port" && meant !== undefined)
+  else if (/^(?:memory-range|quantity)$/.test(argument.type) && /^\d+$/.test(text)) {
+    // Few containers have 128Gi of memory, and none of ours runs with less than 128Mi.
+    const withUnit = text + (argument.type === "memory-range" && Number(text) >= 128 ? "Mi" : "Gi");
+    const fixes = [unsafeFix(using(withUnit), { span: at, text: withUnit })];
+    report("invalid-value", "bytes", { at, params: { found: text, meant: withUnit }, fixes });
+  } else if (argument.type === "host-port" && meant !== undefined)
     report("invalid-value", "inside", { at, params: { found: text }, fixes });
   else if (argument.type === "replicas" && meant !== undefined)
     report("invalid-value", "count", { at, params: { count: meant.slice(1) }, fixes });
