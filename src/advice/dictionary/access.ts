@@ -63,7 +63,7 @@ export const accessTerms: readonly Term[] = [
   {
     words: "| ports containerPort targetPort",
     in: "role service target storage attu",
-    write: "expose client 19530",
+    write: "expose client 127.0.0.1:19530",
     note: "To publish a different endpoint, put its component's name instead of `client`.",
   },
   { words: "ingressClassName | ingressClass className", write: `${ingress} > class $CLASS` },

@@ -45,7 +45,8 @@ function splitTaints(item: ast.Item): readonly ast.Item[] {
 export function rootSecret(question: Question): string | undefined {
   const values = ownValues(question.written);
   const [first, ...others] = values;
-  if (first === "env" && others.length === 1) return `root ${values.map(asValue).join(" ")}`;
+  if (first === "env" && others.length === 1)
+    return `root ${readVariable(others) ?? readVariable([`env ${others[0]}`]) ?? "env VARIABLE"}`;
   const variable = readVariable(first === "password" ? others : values);
   if (variable !== undefined) return `root ${variable}`;
 

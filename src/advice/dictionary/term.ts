@@ -87,9 +87,12 @@ function withValues(setting: string, { fields = {} }: Term, question: Question):
   if (!setting.includes("$VALUE"))
     return fill(valuesOf(question).filter((value) => !/^(?:true|on|enabled)$/.test(value)));
   if (pairs.length === 0 || field("VALUE") !== undefined) return fill(valuesOf(question));
-  const settings = pairs
-    .slice(0, mostPairs)
-    .map((pair) => fill([pair.name.text, ...ownValues(pair)]));
+  const settings = pairs.slice(0, mostPairs).map((pair) => {
+    const words = [pair.name.text, ...ownValues(pair)];
+    const isReference = words.length > 2 && /^(?:secret|env)$/.test(words[1] as string);
+    const key = words[1] === "secret" && words.length === 3 ? ' "KEY"' : "";
+    return isReference ? words.map(asValue).join(" ") + key : fill(words);
+  });
   return [...settings, ...(pairs.length > mostPairs ? ["…"] : [])].join("; ");
 }
 

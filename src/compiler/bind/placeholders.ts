@@ -47,7 +47,10 @@ const notes: readonly (readonly [RegExp, string | SecretUse])[] = [
     'KEY is the name of the entry in the Secret, not the password itself. It defaults to "password", so ' +
       "`root secret milvus-root` is enough.",
   ],
-  [/\bexpose client PORT/, "PORT is the port on the host, usually 19530."],
+  [
+    /\bexpose client PORT/,
+    "PORT is the port on the host, usually 127.0.0.1:19530. Without the address, other hosts can reach it.",
+  ],
   [
     /\bfrom NAMESPACE; label/,
     "NAMESPACE is where Prometheus runs, and KEY and VALUE are the label that it selects PodMonitors by.",

@@ -55,17 +55,18 @@ export function answerPorts(clause: Clause): Answer | undefined {
     const label = ports.length > 1 ? values[values.indexOf(text) - 1] : values.join(" ");
     const endpoint = nameEndpoint(clause, `${word} ${label}`, inner);
     if (endpoint === undefined) {
-      const note = `Clients only connect to ${client}, and \`expose client PORT\` sets its host port.`;
+      const note = `Clients only connect to ${client}, and \`expose client 127.0.0.1:PORT\` sets its host port.`;
       return {
         paths: [],
         notes: [`The ports that the roles use to reach each other can't be changed. ${note}`],
       };
     }
 
-    // All other endpoints let strangers read or change the data.
-    const host = address ?? (endpoint === "client" ? undefined : "localhost");
-    const prefix = host === undefined ? "" : `${host.replace("localhost", "127.0.0.1")}:`;
-    const place = shapes.off.test(text) ? "off" : port === "PORT" ? port : prefix + port;
+    // Asking for another port must not open it to other hosts, but a correct `expose client 19530` stays as it is.
+    const host = address === undefined || address === "localhost" ? "127.0.0.1" : address;
+    const isCorrect = word === "expose" && values[0] === "client" && values[1] === port;
+    const isBare = port === "PORT" || (isCorrect && address === undefined);
+    const place = shapes.off.test(text) ? "off" : isBare ? port : `${host}:${port}`;
     // In `19530 as 19531`, the usual port is that of the container.
     if (!statements.has(endpoint) || port !== "19530")
       statements.set(endpoint, `expose ${endpoint} ${place}`);
