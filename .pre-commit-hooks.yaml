@@ -25,7 +25,7 @@
 
 - id: milvusc-diff
   name: milvusc diff
-  description: stop an edit that puts the data of a running cluster at risk
+  description: stop an edit that puts the data of a running cluster at risk, and name those that couldn't be checked
   entry: milvusc diff . --against HEAD --tracked
   args: [--fail-on, data]
   language: node

@@ -14,7 +14,7 @@ inputs:
     description: A folder, cluster file or YAML file to compare with the base of the pull request, or with the commit before the push. Use "." for all deployments
     default: ""
   fail-on:
-    description: Fail if a change has at least this impact on a running cluster (restart, outage, refused or data). Add access, as in "data,access", to also fail if it opens Milvus to more people
+    description: Fail if a change has at least this impact on a running cluster (restart, outage, refused or data). Use unchecked to fail for data and for changes that couldn't be checked. Add access, as in "data,access", to also fail if it opens Milvus to more people
     default: data
   target:
     description: The output formats that `diff` compares, separated by spaces (compose, k8s, helm or operator)

@@ -53,7 +53,7 @@ const check: Record<keyof DiagnosticsJson, string> = {
   omitted: `How many findings were left out, if there are more than ${limits.programs.toLocaleString("en")}.`,
 };
 
-const difference: Fields<ReportedDifference> = {
+const difference: Fields<Omit<ReportedDifference, "unchecked">> & { unchecked: string } = {
   cluster: "The cluster that was compared.",
   target: "The target that was compared.",
   rank: `The worst [impact](impact.md): ${ranks.map((rank) => `\`${rank}\``).join(", ")}.`,
@@ -74,6 +74,9 @@ const difference: Fields<ReportedDifference> = {
       range: place.range,
     },
   ],
+  unchecked:
+    "The changes to your own files that [weren't checked](../existing/changes.md#changes-that-diff-cant-evaluate), " +
+    "with the same fields as `changes`. They don't count for `rank`.",
   procedure: [
     "How to make the change without losing data.",
     {
@@ -119,8 +122,8 @@ const fileClasses: Record<FileClass, string> = {
   compared: "The file was compared, and its effects are in `differences`.",
   "not-followed": "The effect is unknown, for example because a chart couldn't be rendered.",
   "perhaps-input":
-    "A deployment may use the file. It wasn't compared, but nothing suggests a risk to data.",
-  "not-understood": "A deployment uses the file, and the change may move or delete data.",
+    "The file mentions a deployment, as a script does, and its change wasn't checked.",
+  "not-understood": "A deployment uses the file, and its change wasn't checked.",
 };
 
 const apply: Fields<Omit<ReportJson, "differences">> & { differences: string } = {

@@ -1,4 +1,4 @@
-/** An edit that moves data fails with the renderers as it does without them, wherever the other inputs come from. */
+/** An edit that moves data fails or is named as not checked, wherever the other inputs come from. */
 import { afterEach, expect, test, vi } from "vitest";
 import { argo, chart, flux } from "../review/repository/own-chart.ts";
 import { applied, release, resource, values } from "../review/repository/support.ts";
@@ -27,6 +27,13 @@ const passed = {
   valueFiles: { ...application("valueFiles: [../on.yaml]"), "on.yaml": on },
   Flux: helmRelease(`values: ${on}`),
   helmfile: helmfile(`values: [${on}]`),
+  "an option of helmfile": helmfile(`forceConflicts: true, values: [${on}]`),
+  "an environment of helmfile": {
+    "helmfile.yaml.gotmpl":
+      "environments: {prod: {values: [prod.yaml]}}\n---\nreleases:\n  - name: a\n    chart: ./chart\n" +
+      "    values:\n      - {{ .Values.db | toYaml | nindent 8 }}\n",
+    "prod.yaml": `db: ${on}`,
+  },
 };
 const notPassed = {
   "a remote file": application('valueFiles: ["https://example.invalid/on.yaml"]'),
@@ -62,7 +69,7 @@ withOracle("renderers", findRenderers, (searched) => {
     for (const [path, text] of Object.entries(files)) write(path, text);
     commit();
     for (const [path, text] of Object.entries(applied(files, edit))) write(path, text);
-    const words = ["diff", ".", "--against", "main", "--fail-on", "data"];
+    const words = ["diff", ".", "--against", "main", "--fail-on", "unchecked"];
     const results = {
       rendered: await milvusc(...words),
       plain: await milvusc(...words, "--no-render"),
@@ -76,10 +83,8 @@ withOracle("renderers", findRenderers, (searched) => {
     async (name, files) => {
       for (const edit of edits) {
         const { rendered, plain } = await diffs({ ...chart, ...files }, edit);
-        expect(plain).toMatch(/^1 /);
-        expect(rendered).toMatch(
-          name in passed ? /^1 .*data-vectors/s : /^1 .*would show the exact effect/s,
-        );
+        expect(plain).toMatch(/^1 .*not checked: /s);
+        expect(rendered).toMatch(name in passed ? /^1 .*data-vectors/s : /^1 .*not checked: /s);
       }
     },
   );

@@ -10,7 +10,6 @@ import { ranks } from "../../review/changes/kind.ts";
 import {
   acceptanceLine,
   notFollowedClause,
-  perhapsInputsLine,
   renderJson,
   renderMarkdown,
   renderPretty,
@@ -18,6 +17,11 @@ import {
   withCode,
   withoutUnchanged,
 } from "../../review/changes/render.ts";
+import {
+  hasOnlyUnchecked,
+  uncheckedAdvice,
+  uncheckedLines,
+} from "../../review/changes/unchecked.ts";
 import { describeResult, reachesLimit, verdictOf } from "../../review/changes/verdict.ts";
 import { isUnrelatedCommit } from "../../review/check/unrelated.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
@@ -59,9 +63,9 @@ export const diff: Command = {
       "even if it was renamed, and the old version's imports are read from there too. For a branch, diff uses " +
       "the commit where your checkout branched off.",
     "If you pass a folder, --against compares every deployment that `milvusc check --all DIR` finds in either " +
-      "version, including those managed by Flux and Argo CD. Deleting a deployment counts as data at risk. So " +
-      "does changing an overlay, a Terraform file or any other input whose effect milvusc can't determine. See " +
-      "`milvusc explain unexplained-change`.",
+      "version, including those managed by Flux and Argo CD. A change to your own files only fails if a " +
+      "comparison shows its effect. Any other change to a deployment's files, such as a template or a Terraform " +
+      'file, is listed as "not checked". To fail on those too, use --fail-on unchecked.',
   ],
   operands: { least: 0, most: 2, choices: "files", what: "OLD and NEW" },
   options: [
@@ -93,6 +97,8 @@ export const diff: Command = {
       "milvusc diff . --against main --fail-on refused,access",
     "fail a pull request that puts data at risk":
       "milvusc diff cluster.mvs --against main --fail-on data",
+    "also fail if a change couldn't be checked":
+      "milvusc diff . --against main --fail-on unchecked",
     "compare with the files in a folder": "milvusc diff deploy cluster.mvs",
     "protect the data of your existing Compose deployment":
       "milvusc diff docker-compose.yml --against main --fail-on data",
@@ -118,7 +124,8 @@ async function diffTracked(call: Call): Promise<number> {
   const emptyRun = isHook ? explainEmptyRun(host, ref) : undefined;
   if (emptyRun !== undefined) host.writeError(`${emptyRun}\n`);
 
-  if (ref === "HEAD" && isPretty && isWhole && isUnrelatedCommit(host) && !isMerging(host)) {
+  const isForCommit = isPretty && isWhole && (ref === "HEAD" || isHook);
+  if (isForCommit && isUnrelatedCommit(host, ref) && !isMerging(host)) {
     if (!isHook) host.writeOutput("nothing changes: no deployment uses the changed files\n");
     return exitCodes.success;
   }
@@ -166,8 +173,11 @@ function print(call: Call, outcome: Outcome): void {
   const { host } = call;
   const format = call.value("format") ?? "pretty";
   const title = titleOfUnchanged(files ?? []);
+  const headed = differences.filter((one) => format === "json" || !hasOnlyUnchecked(one));
   const { shown, rest } =
-    isSearch && format !== "json" ? withoutUnchanged(differences, title) : { shown: differences };
+    isSearch && format !== "json"
+      ? withoutUnchanged(headed, title, differences.length)
+      : { shown: headed };
   const all = shown.map((one) => ({ ...one, warnings: [...warnings, ...one.warnings] }));
   // Without any heading, the warnings about the whole comparison follow the last line.
   const remarks =
@@ -181,11 +191,15 @@ function print(call: Call, outcome: Outcome): void {
   const lastLine = describeResult(outcome);
   const hasTitle = rest !== undefined || titled.some(({ note }) => note === title);
   const lines = [
-    ...(rest === undefined ? [] : [rest, ...remarks]),
+    ...(rest === undefined ? [] : [rest]),
+    ...remarks,
     ...(hasTitle || lastLine || notFollowed === undefined ? [] : [notFollowed]),
-    ...perhapsInputsLine(files ?? []),
-    ...(lastLine === undefined ? [] : [lastLine]),
   ];
+  const unchecked = [
+    ...uncheckedLines(differences),
+    ...uncheckedAdvice(differences, limitsOf(call)),
+  ];
+  const last = lastLine === undefined ? [] : [lastLine];
   const advice = call.has("fail-on") ? acceptanceLine(all) : [];
   const short = titled
     .toSorted((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank))
@@ -195,12 +209,19 @@ function print(call: Call, outcome: Outcome): void {
   else if (format === "markdown")
     write(
       renderMarkdown(short),
-      ...[...advice.map(withCode), ...lines.map(escaped)].map((line) => `${line}\n`),
+      ...[
+        ...advice.map(withCode),
+        ...lines.map(escaped),
+        ...unchecked.map(withCode),
+        ...last.map(escaped),
+      ].map((line) => `${line}\n`),
     );
   else {
     write(
       renderPretty(short, styleOf(host, host.output)),
-      [...advice, ...lines].map((line) => `${wrapLine(line, host.output)}\n`).join(""),
+      [...advice, ...lines, ...unchecked, ...last]
+        .map((line) => `${wrapLine(line, host.output)}\n`)
+        .join(""),
     );
   }
 }

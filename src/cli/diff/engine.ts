@@ -3,6 +3,7 @@ import { baseCommitOf, isOutsideCheckout, withoutOuterLinks } from "../../base/h
 import type { Difference } from "../../review/changes/difference.ts";
 import { withRefusals } from "../../review/changes/refusal-report.ts";
 import { differenceWithoutSecrets } from "../../review/changes/secrets.ts";
+import { withUnchecked } from "../../review/changes/unchecked.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, UsageError } from "../command.ts";
 import type { FolderSearch } from "./folders.ts";
@@ -22,10 +23,8 @@ export async function outcomeOf(call: Call): Promise<Outcome> {
   const ranked = await Promise.all(outcome.differences.map(withRefusals));
   const differences = await withHistoryOfAllows(call, engine, ranked);
   // The findings about edited inputs are added after the comparison, and may quote further files.
-  return {
-    ...outcome,
-    differences: await Promise.all(differences.map(differenceWithoutSecrets)),
-  };
+  const printable = await Promise.all(differences.map(differenceWithoutSecrets));
+  return { ...outcome, differences: printable.map(withUnchecked) };
 }
 
 /** Two files on the disk have no history. */

@@ -6,9 +6,11 @@ import { pathWord, shellWord } from "../../base/text/shell.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { nameRank, withAccess } from "../../review/changes/headings.ts";
 import { type Change, isAtLeastRank, ranks } from "../../review/changes/kind.ts";
-import { notFollowedClause, perhapsInputsLine } from "../../review/changes/render.ts";
+import { deletedFilesNote } from "../../review/changes/kinds/deletions.ts";
+import { notFollowedClause } from "../../review/changes/render.ts";
 import type { ReportedFile } from "../../review/changes/reported.ts";
 import { labelOf } from "../../review/changes/subject.ts";
+import { uncheckedLines } from "../../review/changes/unchecked.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
 import { outcomeOf } from "../diff/engine.ts";
@@ -49,12 +51,17 @@ export function briefReport(
 
   if (lines.length > 0) lines.push(`See \`${fullCommand(call)}\``);
 
+  lines.push(
+    ...differences
+      .filter(({ note }) => note === deletedFilesNote)
+      .map(({ cluster }) => `${cluster}: ${deletedFilesNote}`),
+    ...uncheckedLines(differences),
+  );
   if (lines.length === 0 && !concernsMilvus(differences, files)) return "";
 
   const gaps = [
     ...omitted.map((path) => `not compared: ${path}`),
     ...[notFollowedClause(files) ?? []].flat(),
-    ...perhapsInputsLine(files),
   ];
   return [...lines, ...gaps].map((line) => `${line}\n`).join("");
 }

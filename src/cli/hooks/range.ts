@@ -11,7 +11,7 @@ import {
 } from "../../base/host/git.ts";
 import { trackedChanges } from "../../base/host/git-changes.ts";
 import { GitError, type Host } from "../../base/host/host.ts";
-import { type Call, type Command, retyped } from "../command.ts";
+import { type Call, type Command, exitCodes, retyped } from "../command.ts";
 
 export interface Range {
   /** Undefined for a push of the whole history. */
@@ -28,6 +28,7 @@ export async function runAsHook(command: Command, call: Call): Promise<number> {
   // Without a commit to judge, every finding would count as old, and `check` could never fail.
   const checksAll = command.name === "check" && isAgainstHead && !judgesCommits(host, range);
   const baseline = checksAll ? ["against"] : [];
+  if (isBuildCheck && (await isAboutOthers(host, range))) return exitCodes.success;
   if (range === undefined) return await command.run(retyped(call, { omitted: baseline }));
 
   const options = isAgainstHead && range.base ? { against: shortNameOf(host, range.base) } : {};
@@ -42,6 +43,16 @@ export async function runAsHook(command: Command, call: Call): Promise<number> {
     const omitted = [...baseline, "fix", "fix-yaml", "unsafe-fixes"];
     return await command.run(retyped({ ...call, host: checkout }, { operands, options, omitted }));
   });
+}
+
+/** Whether the hook is asked about commits that can't have made a generated file out of date. */
+async function isAboutOthers(host: Host, range: Range | undefined): Promise<boolean> {
+  const isCheckedOut = range === undefined || trackedChanges(host, range.tip).length === 0;
+  const isCommit = range?.base !== undefined || host.variable("GIT_INDEX_FILE") !== undefined;
+  if (!isCommit || !isCheckedOut || !judgesCommits(host, range)) return false;
+
+  const { isUnrelatedCommit } = await import("../../review/check/unrelated.ts");
+  return isUnrelatedCommit(host, range?.base ?? "HEAD");
 }
 
 /** False for `--all-files` without staged changes, and for a push of the whole history. */

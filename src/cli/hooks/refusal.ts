@@ -9,6 +9,7 @@ import { type Difference, followSteps } from "../../review/changes/difference.ts
 import { headlineOf, nameCluster } from "../../review/changes/headings.ts";
 import { type Limit, ranks, reaches } from "../../review/changes/kind.ts";
 import { acceptanceLine, sectionsOf } from "../../review/changes/render.ts";
+import { uncheckedAdvice, uncheckedLines } from "../../review/changes/unchecked.ts";
 import { describeResult } from "../../review/changes/verdict.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import type { Call } from "../command.ts";
@@ -16,7 +17,7 @@ import { styleOf } from "../compiler.ts";
 import { limitsOf } from "../diff/fail-on.ts";
 import { fullCommand } from "./diff.ts";
 
-/** With these, the report has at most 11 lines, and pre-commit adds 4. */
+/** With these, the report has at most 11 lines besides those about unchecked changes, and pre-commit adds 4. */
 const mostChanges = 3;
 const mostClusters = 3;
 
@@ -27,7 +28,11 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
     .map((difference) => withBlockingChanges(difference, limits))
     .filter(({ changes }) => changes.length > 0)
     .sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
-  if (worst === undefined) return "";
+  const unchecked = [
+    ...uncheckedLines(outcome.differences),
+    ...uncheckedAdvice(outcome.differences, limits),
+  ];
+  if (worst === undefined) return unchecked.map((line) => `${line}\n`).join("");
 
   const style = styleOf(call.host, call.host.output);
   const heading =
@@ -41,6 +46,7 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
     ...nameOthers(others),
     ...warnings,
     ...acceptanceLine([worst]),
+    ...unchecked,
     `For ${remedy}, run \`${fullCommand(call, base)}\`.`,
     describeResult(outcome) ?? "",
   ];

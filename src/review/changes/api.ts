@@ -11,6 +11,7 @@ import type { LoadPlatform, TargetEntry } from "./platform.ts";
 import { withRefusals } from "./refusal-report.ts";
 import { reportOf } from "./render.ts";
 import type { Diffed, DiffOptions } from "./reported.ts";
+import { withUnchecked } from "./unchecked.ts";
 
 /** The old or the new side of the comparison: either programs or YAML files. */
 export interface DiffInput {
@@ -52,7 +53,9 @@ export async function diffInputs(
   const accepted = await Promise.all(
     value.map((difference) => acceptUnmountedDataLoss(difference, [])),
   );
-  const differences = (await Promise.all(accepted.map(withRefusals))).map(reportOf);
+  const differences = (await Promise.all(accepted.map(withRefusals)))
+    .map(withUnchecked)
+    .map(reportOf);
   return { differences, diagnostics: [...diagnostics, ...unread] };
 }
 

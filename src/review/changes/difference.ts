@@ -92,6 +92,8 @@ export interface Difference {
   readonly note?: string | undefined;
   /** The worst change first. */
   readonly changes: readonly Change[];
+  /** What `diff` couldn't check. Until its last step, these are among `changes`. */
+  readonly unchecked?: readonly Change[];
   /** Commands that apply the change without losing data. Only set if data moves. */
   readonly procedure?: Step | undefined;
   /**

@@ -27,6 +27,8 @@ export interface ChangeKind {
   readonly rank: Rank;
   /** The change is safe only if the user checks something. `build` gives it a warning of its own. */
   readonly needsManualStep?: true;
+  /** The change may put data at risk, but no comparison shows that it does. See unchecked.ts. */
+  readonly isUnproven?: true;
   readonly summary: string;
   /** What would happen to the running cluster. */
   readonly why: string;
@@ -59,6 +61,8 @@ export interface FoundChange extends HasSubjects {
   readonly restates?: readonly string[];
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
   readonly rank?: Rank;
+  /** As in `ChangeKind`, for a kind whose other changes are proven. */
+  readonly isUnproven?: true;
   /** More people can use Milvus or reach a part of the cluster afterwards. This is independent of the rank. */
   readonly opensAccess?: boolean;
   /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
@@ -98,6 +102,8 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly helpNamesAllow?: true;
   /** Set if an `allow` would accept the change, but is used up. It has the help without the sentence that says so. */
   readonly usedUpAllow?: { readonly help: string | undefined };
+  /** Set if the change comes from a hand-written input of the deployment, such as an overlay. */
+  readonly isOfInput?: true;
   /** Set if a guard stops `build` until an `allow` accepts the change, although its own rank is not `data`. */
   readonly stopsBuild?: true;
 }
@@ -117,8 +123,8 @@ export function isAtLeastRank(rank: Rank, least: Rank): boolean {
   return ranks.indexOf(rank) >= ranks.indexOf(least);
 }
 
-/** A value of `--fail-on`: the mildest rank that fails, or any change that opens access. */
-export type Limit = Rank | "access";
+/** A value of `--fail-on`: the mildest rank that fails, any change that opens access, or `data` and what wasn't checked. */
+export type Limit = Rank | "access" | "unchecked";
 
 /**
  * Returns whether `--fail-on` stops this change. It never stops one that an `allow` accepts. What stops `build` fails
@@ -126,7 +132,12 @@ export type Limit = Rank | "access";
  */
 export function reaches({ rank, opensAccess, allowed, stopsBuild }: Change, limit: Limit): boolean {
   if (allowed !== undefined) return false;
-  return limit === "access" ? opensAccess === true : (stopsBuild ?? isAtLeastRank(rank, limit));
+  if (limit === "access") return opensAccess === true;
+  return stopsBuild ?? isAtLeastRank(rank, limit === "unchecked" ? "data" : limit);
+}
+
+export function isProvenLoss({ rank, isUnproven }: Change): boolean {
+  return rank === "data" && !isUnproven;
 }
 
 /** Whether milvusc doesn't know what the change does. Its rank is then the worst that can happen. */

@@ -3,10 +3,16 @@
  * views), and which components and stores differ. The stores hold Milvus' metadata, objects and message queue.
  */
 
-import { changedNames, isSameStore } from "../../view/compare-stores.ts";
+import { changedNames, compareStores, isSameStore } from "../../view/compare-stores.ts";
 import { textAt } from "../../view/node.ts";
 import { currentText, isSameResolved } from "../../view/value.ts";
-import { type Place, type Store, unreadClausesOf, type View } from "../../view/view.ts";
+import {
+  type Place,
+  type Store,
+  unreadClausesOf,
+  unreadReasonsOf,
+  type View,
+} from "../../view/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { type ComponentChange, compareComponents, type ValueReader } from "./components.ts";
 import { isGrown, withNamesInUse } from "./stores.ts";
@@ -89,7 +95,7 @@ export function comparisonOf(
   const unknown = all.filter((one) =>
     [one.before, one.after].flatMap(unreadClausesOf).some((why) => !harmlessUnread.includes(why)),
   );
-  const read = all.filter((one) => !unknown.includes(one));
+  const read = all.filter((one) => !unknown.includes(one) || showsOtherDisk(one, before, after));
   const kept = read.filter(
     (one) =>
       isSameStore(one.before, one.after, before, after) ||
@@ -107,6 +113,19 @@ export function comparisonOf(
     kept,
     unknown,
   };
+}
+
+/** Whether only a store's own disk changes. A Dockerfile of Milvus may hide its settings, but not that disk. */
+function showsOtherDisk({ before, after }: StoreChange, old: View, now: View): boolean {
+  const differences = compareStores(before, after, old, now);
+  return (
+    before.placement === "deployed" &&
+    differences.length > 0 &&
+    differences.every(({ kind }) => kind === "disk") &&
+    [before, after]
+      .flatMap(unreadReasonsOf)
+      .every(({ cause }) => cause?.kind === "field" && cause.subject === "build")
+  );
 }
 
 /** Whether the files include `data-check`, which keeps Milvus from starting if its data location has changed. */

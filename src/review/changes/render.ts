@@ -7,7 +7,7 @@ import { type Notice, noticeKey, renderNotice } from "../../base/diagnostics/not
 import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/render/style.ts";
 import { wrapLine, wrapText } from "../../base/diagnostics/render/wrap.ts";
 import { oneLine, rangeOf } from "../../base/text/lines.ts";
-import { counted, listed } from "../../base/text/lists.ts";
+import { counted } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
 import { allowCodeOf } from "./allow.ts";
 import type { Difference } from "./difference.ts";
@@ -15,7 +15,7 @@ import { accessSectionTitle, headlineOf, nameCluster, nameSection, titles } from
 import { describeKeptNodes } from "./kept-nodes.ts";
 import { type Change, type Rank, ranks } from "./kind.ts";
 import { removalSteps } from "./procedures/removal.ts";
-import type { ReportedDifference, ReportedFile } from "./reported.ts";
+import type { ReportedChange, ReportedDifference, ReportedFile } from "./reported.ts";
 import { asSentence, joinAlike, predicateOf } from "./sentences.ts";
 import { isByHand, linesOfStep, type Step } from "./step.ts";
 import { haveSameSubjects, labelOf } from "./subject.ts";
@@ -77,17 +77,8 @@ export function acceptanceLine(all: readonly Difference[]): readonly string[] {
   ];
 }
 
-const mostNames = 10;
-
-function abridged(names: readonly string[], most: number): readonly string[] {
+export function abridged(names: readonly string[], most: number): readonly string[] {
   return names.length > most ? [...names.slice(0, most), `${names.length - most} more`] : names;
-}
-
-/** One line that lists the changed files which a deployment may use, but which were not compared. */
-export function perhapsInputsLine(files: readonly ReportedFile[]): readonly string[] {
-  const names = files.filter((file) => file.class === "perhaps-input").map(({ path }) => path);
-  const all = listed(abridged(names, mostNames));
-  return names.length === 0 ? [] : [`changed, but not compared: ${all}`];
 }
 
 /** Returns the warnings of a difference, except those about parts that are unread but the same on both sides. */
@@ -96,10 +87,14 @@ export function warningsBesidesUnread({ warnings, unread = [] }: Difference): re
   return warnings.filter((warning) => !unreadKeys.includes(noticeKey(warning)));
 }
 
-/** Splits the deployments of a repository into those with something to report, and one line that counts the others. */
+/**
+ * Splits the deployments of a repository into those with something to report, and one line that counts the others.
+ * `total` includes the deployments that aren't in `all`, because they have a line elsewhere.
+ */
 export function withoutUnchanged(
   all: readonly Difference[],
   title: string,
+  total = all.length,
 ): {
   readonly shown: readonly Difference[];
   readonly rest?: string;
@@ -114,9 +109,9 @@ export function withoutUnchanged(
     all.filter(hasNothingToReport),
     all.filter((one) => !hasNothingToReport(one)),
   ];
-  if (all.length < 2 || quiet.length === 0) return { shown: all };
+  if (total < 2 || quiet.length === 0) return { shown: all };
   const partial = quiet.flatMap(({ cluster, unread = [] }) => (unread.length > 0 ? cluster : []));
-  const count = counted(quiet.length, shown.length > 0 ? "other deployment" : "deployment");
+  const count = counted(quiet.length, total > quiet.length ? "other deployment" : "deployment");
   const limit =
     partial.length > 0 ? `; not fully read: ${abridged([...new Set(partial)], 3).join(", ")}` : "";
   return { shown, rest: `${count}: ${title}${limit}` };
@@ -225,7 +220,25 @@ export function reportOf(difference: Difference): ReportedDifference {
   const { cluster, target, rank, note, removal, size, keptNodes } = difference;
   const warnings = difference.warnings.map(renderNotice);
   const procedure = difference.procedure && reportedProcedure(difference.procedure);
-  const changes = difference.changes.map(
+  const changes = reportedChanges(difference.changes);
+  const unchecked = difference.unchecked && reportedChanges(difference.unchecked);
+  return {
+    cluster,
+    target,
+    rank,
+    note,
+    changes,
+    ...(unchecked && { unchecked }),
+    procedure,
+    removal,
+    warnings,
+    size,
+    keptNodes,
+  };
+}
+
+function reportedChanges(changes: readonly Change[]): readonly ReportedChange[] {
+  return changes.map(
     ({ code, rank, opensAccess, subjects, message, why, help, allowed, gaps, at }) => ({
       code,
       rank,
@@ -239,7 +252,6 @@ export function reportOf(difference: Difference): ReportedDifference {
       ...(at === undefined ? {} : { file: at.source.name, range: rangeOf(at) }),
     }),
   );
-  return { cluster, target, rank, note, changes, procedure, removal, warnings, size, keptNodes };
 }
 
 function reportedProcedure({ title, commands, accept }: Step): ReportedDifference["procedure"] {

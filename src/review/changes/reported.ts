@@ -52,6 +52,8 @@ export interface ReportedDifference {
   readonly note?: string | undefined;
   /** The worst change comes first. */
   readonly changes: readonly ReportedChange[];
+  /** The changes to hand-written files that couldn't be checked. They don't count for `rank`. */
+  readonly unchecked?: readonly ReportedChange[] | undefined;
   /**
    * How to make the change without losing data. `accept` is a command that confirms the new location of the data; if it
    * is set, Milvus does not start until it has been run.
@@ -86,8 +88,8 @@ export interface KeptNodes {
  * - `unrelated`: the edit does not affect a deployment of Milvus.
  * - `compared`: the file was read, and its effects are among the reported changes.
  * - `not-followed`: the effect was not traced, as for a link, a submodule or a chart that failed to render.
- * - `perhaps-input`: a deployment may use the file. It was not compared, but nothing points to a risk to data.
- * - `not-understood`: a deployment uses the file, and the edit may move or delete data.
+ * - `perhaps-input`: the file mentions a deployment, and its change was not checked.
+ * - `not-understood`: a deployment uses the file, and its change was not checked.
  */
 export const fileClasses = [
   "unrelated",

@@ -15,6 +15,7 @@ import { keyWeight } from "./harmless.ts";
 import type { Change } from "./kind.ts";
 import { changedChart, chartChange } from "./kinds/costs.ts";
 import { unknownData } from "./kinds/data.ts";
+import { renamedCluster } from "./kinds/places.ts";
 import { allData, topic } from "./subject.ts";
 
 export function unknownChange(message: string): Change {
@@ -81,7 +82,14 @@ export async function risksOfRelease(
   const [from, to] = [earlier?.place.server, later?.place.server];
   // If both sides are objects of Argo CD or Flux, releases/effects.ts compares their Kubernetes clusters.
   if (from && to && from !== to && !(earlier?.object && later?.object))
-    return [unknownChange(`the release will move from Kubernetes cluster "${from}" to "${to}"`)];
+    return [
+      changeOf(renamedCluster, {
+        subjects: allData,
+        message: `the release will move from Kubernetes cluster "${from}" to "${to}"`,
+        help: "Keep the old Kubernetes cluster, or migrate the data first.",
+        causes: [],
+      }),
+    ];
   const names = [...new Set([...unreadValuesOf(before), ...unreadValuesOf(after)])];
   const edited: string[] = [];
   for (const name of names) {

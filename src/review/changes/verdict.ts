@@ -16,6 +16,7 @@ import { nameRank, titles, withAccess } from "./headings.ts";
 import { type Change, type Limit, reaches } from "./kind.ts";
 import { notFollowedClause, warningsBesidesUnread } from "./render.ts";
 import type { ReportedFile } from "./reported.ts";
+import { hasOpenUnchecked } from "./unchecked.ts";
 
 const notice = defineNotices({
   "reached-rank": { effect: "blocks", text: message`a change reaches --fail-on ${"limit"}` },
@@ -48,7 +49,10 @@ export function verdictOf(findings: Findings, limits: readonly Limit[]): Verdict
 /** Returns whether one of the values of `--fail-on` stops a change. */
 export function reachesLimit({ differences }: Findings, limits: readonly Limit[]): boolean {
   const changes = differences.flatMap((difference) => difference.changes);
-  return limits.some((limit) => changes.some((change) => reaches(change, limit)));
+  return (
+    limits.some((limit) => changes.some((change) => reaches(change, limit))) ||
+    (limits.includes("unchecked") && differences.some(hasOpenUnchecked))
+  );
 }
 
 /** Returns the `result:` line, or undefined if there is no change, warning or error to sum up. */
@@ -61,7 +65,8 @@ export function describeResult(findings: Findings): string | undefined {
   ]);
 
   // In that case, the line "nothing changes" lists what was not read or followed.
-  if (changes.length + warnings.length + errors.length === 0) return undefined;
+  const isAllChecked = differences.every(({ unchecked }) => unchecked === undefined);
+  if (changes.length + warnings.length + errors.length === 0 && isAllChecked) return undefined;
 
   const clauses = [
     withAccess(describeImpact(changes), changes),
@@ -102,15 +107,16 @@ function describeRisks(warnings: readonly Notice[]): readonly string[] {
 function describeGaps({ differences, errors, omitted = [], files = [] }: Findings): string[] {
   const conditions = gapsOf(differences.flatMap(({ changes }) => changes)).map(renderNotice);
   const broken = errors.map(({ primary }) => primary.source.name);
-  const unread = differences.flatMap(({ cluster, unread = [] }) =>
-    unread.length > 0 ? cluster : [],
+  const unread = differences.flatMap(({ cluster, unread = [], unchecked }) =>
+    unread.length > 0 && !unchecked ? cluster : [],
   );
-  const inputs = files.filter((file) => file.class === "perhaps-input").map(({ path }) => path);
+  const unchecked = differences.filter((difference) => difference.unchecked).length;
 
   return [
     ...nameSome("errors in", broken),
     ...(conditions.length > 0 ? [`not checked: ${conditions.join(", and ")}`] : []),
-    ...nameSome("not compared:", [...omitted, ...inputs]),
+    ...(unchecked > 0 ? [`${counted(unchecked, "deployment")} not checked`] : []),
+    ...nameSome("not compared:", omitted),
     ...nameSome("not fully read:", unread),
     ...[notFollowedClause(files) ?? []].flat(),
   ];

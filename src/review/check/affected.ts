@@ -7,9 +7,9 @@ import { resolvedOf } from "../../view/value.ts";
 import { objectsBeside } from "../lint/beside.ts";
 import type { LintPlan } from "../lint/lint.ts";
 import { contentOf } from "../repository/files/sources.ts";
+import { isPlainName } from "./reach.ts";
 import type { Scope } from "./scope.ts";
 import { chartAbove } from "./unchecked.ts";
-import { isPlainName } from "./unrelated.ts";
 
 /**
  * Returns whether the deployment's reader has used a changed file, or its rules might. A change of an application or of

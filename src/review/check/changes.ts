@@ -54,9 +54,10 @@ export async function checkChanges(
     isRelated && !hasNamedPaths && named.isInHook && hookNamesChangedFiles(named.host);
   const paths = hasNoChangedFile ? [] : named.paths;
 
-  const isForCommit = against === "HEAD" && isTracked;
+  // In a hook, `against` is HEAD or the start of a range, and never a branch that has moved on.
+  const isForCommit = against !== undefined && isTracked && (against === "HEAD" || named.isInHook);
   const changedOperands = isRelated ? paths : [];
-  if (isForCommit && !options.fixes && isUnrelatedCommit(named.host, changedOperands))
+  if (isForCommit && !options.fixes && isUnrelatedCommit(named.host, against, changedOperands))
     return nothingToReport();
 
   const host = isTracked ? withTrackedFiles(named.host, named.paths) : named.host;

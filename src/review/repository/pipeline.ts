@@ -9,8 +9,8 @@
  *       │  pairs/           match old with new, and compare what the readers understand
  *     Difference[]
  *       │  inputs/          follow references, from each deployment and to it
- *     Deployment[]          each with its inputs, taken apart into entries
- *       │  edits/           compare the entries; render, if a tool can settle an edit
+ *     Deployment[]          each with its inputs and routes
+ *       │  edits/           find the changed inputs; render, if a tool can settle an edit
  *     Outcome               the findings, and the class of each changed file
  *
  * Nothing here starts a program: Git comes in through `Commit`, and the renderers through `DiffPlan.render`.

@@ -42,6 +42,8 @@ export interface DiffPlan {
 export interface RenderArguments {
   /** Helm's values files after the chart's own values.yaml, relative to the chart. A side may lack some. */
   readonly valueFiles?: readonly string[] | undefined;
+  /** Set if `inlineValues` has the texts of those files, in their order among the other values. */
+  readonly areFilesInline?: boolean;
   /** The values that come after those files, as YAML. */
   readonly inlineValues?: readonly string[] | undefined;
   readonly parameters?: readonly {

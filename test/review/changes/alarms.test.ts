@@ -42,16 +42,18 @@ test.each([
     ["unknown-data"],
   ],
   ["its text", { "start.sh": "milvus run standalone" }, ["unknown-data"]],
-])("beside a start script, a change of %s", async (_, changes, data) => {
+])("beside a start script, a change of %s", async (_, changes, unchecked) => {
   const found = await changed(withScript, changes);
-  expect(found.data).toEqual(data);
-  if (data.length === 0) expect(found.differences[0].warnings).toMatchSnapshot();
+  expect(found).toMatchObject({ data: [], unchecked });
+  if (unchecked.length === 0) expect(found.differences[0].warnings).toMatchSnapshot();
 });
 
 test("beside a missing env_file, another name of the same store is no risk", async () => {
   const named = compose.replace("    ports:", "    env_file: gone.env\n$&");
-  const dialling = async (host) =>
-    (await compared(named, named.replace("=shop-minio:", host))).data;
+  const dialling = async (host) => {
+    const { data, unchecked } = await compared(named, named.replace("=shop-minio:", host));
+    return [...data, ...unchecked];
+  };
   expect(await dialling("=blobs:")).toEqual([]);
   expect(await dialling("=elsewhere:")).not.toEqual([]);
 });
@@ -108,8 +110,8 @@ test.each([
   ["2.6.27", "2.6.8", "data older-milvus"],
   ["2.6.27", "2.5.27", "data older-milvus"],
   ["latest", "2.5.27", "refused pinned-version"],
-  ["2.5.27", "latest", "data unknown-version"],
-  ["nightly-1", "2.5.27", "data unknown-version"],
+  ["2.5.27", "latest", "unchecked unknown-version"],
+  ["nightly-1", "2.5.27", "unchecked unknown-version"],
   ["2.6.0-rc1", "2.6.0", "data changed-prerelease"],
   ["2.6.0-rc1", "2.6.0-rc2", "data changed-prerelease"],
   ["2.6.27", "3.0-beta", "data changed-prerelease"],

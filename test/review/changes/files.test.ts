@@ -246,11 +246,19 @@ describe("diff with hand-written files", () => {
   test.each([
     [[], handWritten.replace("  etcd:", "  meta:").replace("etcd:2379", "meta:2379")],
     [["moved-queue"], handWritten.replace("{ ETCD", "{ MQ_TYPE: woodpecker, ETCD")],
-    [["unknown-data"], handWritten.replace(/ {2}standalone:.*/s, "")],
-    [["unknown-data"], "nothing: here"],
   ])("finds %j", async (data, now) => {
     expect(await compare(handWritten, now)).toMatchObject({ data, errors: "" });
   });
+
+  test.each([handWritten.replace(/ {2}standalone:.*/s, ""), "nothing: here"])(
+    "says that a file without Milvus wasn't checked: %#",
+    async (now) => {
+      expect(await compare(handWritten, now)).toMatchObject({
+        data: [],
+        unchecked: ["unknown-data"],
+      });
+    },
+  );
 
   test("takes the absolute path of a folder for the same folder", async () => {
     const below = (folder: string) => handWritten.replaceAll("./volumes", `${folder}/volumes`);

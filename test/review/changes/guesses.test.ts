@@ -28,11 +28,11 @@ test.each([
   "command: sleep infinity",
   'command: ./start.sh\n    restart: "no"',
   "command: milvus run standalone\n    profiles: [blog]",
-])("another data folder is a risk for a second Milvus with %s", async (more) => {
+])("another data folder fails `--fail-on unchecked` for a second Milvus with %s", async (more) => {
   const first = standalone("shop", "shop", "command: milvus run standalone");
   const { exit, output } = await diff(
     `services:\n${first}${standalone("blog", "«blog|other»", more)}`,
-    "data",
+    "unchecked",
   );
   expect(exit, output).toBe(1);
 });
@@ -48,7 +48,7 @@ test.each([
   script("until etcd --data-dir /«a|b»; do sleep 5; done"),
   script("echo 'data-dir: /«a|b»' | tee /etcd.yaml; etcd --config-file /etcd.yaml"),
   'environment: { ETCD_DATA_DIR: /«a|b» }\n    restart: "no"',
-])("another data folder is a risk for an etcd with %s", async (more) => {
+])("another data folder fails `--fail-on unchecked` for an etcd with %s", async (more) => {
   const text = `services:
   etcd:
     image: quay.io/coreos/etcd:v3.5.18
@@ -59,7 +59,7 @@ test.each([
     command: milvus run standalone
     environment: { ETCD_ENDPOINTS: "etcd:2379", COMMON_STORAGETYPE: local }
 `;
-  const { exit, output } = await diff(text, "data");
+  const { exit, output } = await diff(text, "unchecked");
   expect(exit, output).toBe(1);
 });
 

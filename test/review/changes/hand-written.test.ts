@@ -45,8 +45,10 @@ test("--chart makes values of two files that show no format", async () => {
 test("a parent chart can get a Milvus, and cannot lose it unnoticed", async () => {
   const values = "milvus: { queryNode: { replicas: 2 } }";
   expect(linesWith("a.yaml", (await compared("app: {}", values)).errors)).toMatchSnapshot();
-  expect((await compared(values, "app: {}")).data).toEqual(["unknown-data"]);
-  expect((await compared(values, "milvus: { enabled: false }")).data).toEqual(["unknown-data"]);
+  expect((await compared(values, "app: {}")).unchecked).toEqual(["unknown-data"]);
+  expect((await compared(values, "milvus: { enabled: false }")).unchecked).toEqual([
+    "unknown-data",
+  ]);
 });
 
 test("the folder of a parent chart has the version of its Chart.yaml", async () => {
@@ -72,7 +74,7 @@ test.each([
     "renamed-cluster",
   );
   expect(
-    (await changed(old, { "kustomization.yaml": "namespace: a\nnamePrefix: x" })).data,
+    (await changed(old, { "kustomization.yaml": "namespace: a\nnamePrefix: x" })).unchecked,
   ).toEqual(["unknown-data"]);
 });
 
@@ -88,8 +90,8 @@ test.each([
 });
 
 test("an `include` that is not followed may hide a Milvus", async () => {
-  const { changes } = await changed({ "compose.yaml": "include: [db/m.yaml]" }, {});
-  expect(changes).toMatchObject([
+  const { differences } = await changed({ "compose.yaml": "include: [db/m.yaml]" }, {});
+  expect(differences[0].unchecked).toMatchObject([
     { code: "unknown-data", message: expect.stringContaining("db/m.yaml") },
   ]);
 });

@@ -25,7 +25,8 @@ async function compared({ example: { before, after, target } }: ChangeKind) {
     : await built(whole(before), target);
   const words = isYaml ? ["old.yaml", "c.yaml"] : ["old.mvs", "c.mvs", "--target", target];
   host.writeFile(words[1] as string, whole(after));
-  const { changes } = await diffOn(host, ...words);
+  const { differences } = await diffOn(host, ...words);
+  const changes = differences.flatMap((one) => [...(one.unchecked ?? []), ...one.changes]);
   const { output } = await milvuscOn(host, ["diff", ...words]);
   const errors = (await build?.())?.errors.replace(/^(?:wrote|unchanged|removed) .*\n/gm, "") ?? "";
   const text = `- ${before}\n+ ${after}\n\n${output}\n${errors}\n`;

@@ -23,7 +23,8 @@ spec:
 });
 
 async function changesBetween(before, after) {
-  return (await diff([before], [after])).differences[0].changes;
+  const [{ changes, unchecked = [] }] = (await diff([before], [after])).differences;
+  return [...changes, ...unchecked];
 }
 
 const codesBetween = async (...files) => (await changesBetween(...files)).map(({ code }) => code);

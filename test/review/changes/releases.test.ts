@@ -53,7 +53,7 @@ async function edited(old, fields: Record<string, unknown>) {
   const files = { "old/a.yaml": stringify(old), "new/a.yaml": stringify(withFields(old, fields)) };
   const result = await diffOn(createMemoryHost({ files }), "old", "new");
   const warnings = result.differences.flatMap((one) => one.warnings);
-  return { ...result, warnings, text: JSON.stringify(result.changes) };
+  return { ...result, warnings, text: JSON.stringify(result.differences) };
 }
 
 const finalizer = { "metadata.finalizers": ["resources-finalizer.argocd.argoproj.io"] };
@@ -64,7 +64,7 @@ const annotated = (option: string) => ({
   [`${argoValues}.minio.persistence.annotations`]: { "argocd.argoproj.io/sync-options": option },
 });
 const adopted = { [`${argoValues}.minio.persistence.existingClaim`]: "shop-minio" };
-const unexplained = "data unexplained-change";
+const unexplained = "unchecked unexplained-change";
 const reinstalled = "outage reinstalled-release";
 const unprotected = "restart unprotected-claims";
 
@@ -72,7 +72,7 @@ test.each([
   ["storageNamespace", flux, { "spec.storageNamespace": "flux-system" }, [reinstalled]],
   ["the default storageNamespace", flux, { "spec.storageNamespace": "shop" }, []],
   ["another HelmRelease", flux, { "metadata.name": "vectors" }, [reinstalled]],
-  ["kubeConfig", flux, { "spec.kubeConfig.secretRef.name": "far" }, ["data unknown-data"]],
+  ["kubeConfig", flux, { "spec.kubeConfig.secretRef.name": "far" }, ["data renamed-cluster"]],
   ["postRenderers", flux, { "spec.postRenderers": [{ kustomize: {} }] }, [unexplained]],
   ["a field of a later Flux", flux, { "spec.upgrade.purge": true }, [unexplained]],
   ["valuesFiles of the chart", flux, { "spec.chart.spec.valuesFiles": ["a.yaml"] }, [unexplained]],
@@ -107,7 +107,7 @@ test.each([
     "another server",
     argo,
     { "spec.destination.server": "https://far.example.com" },
-    ["data unknown-data"],
+    ["data renamed-cluster"],
   ],
   [
     "the other name of the server",

@@ -33,18 +33,25 @@ const cluster =
 export const standalone = cluster("standalone");
 export const distributed = cluster("distributed");
 
-/** Runs `diff --fail-on data`, and lists the changes as `RANK CODE`. */
+/** Runs `diff --fail-on data`, and lists the changes as `RANK CODE` or `unchecked CODE`. */
 export async function diffOn(host, ...words: string[]) {
   const ran = await milvuscOn(host, ["diff", ...words, "--fail-on", "data", "--format", "json"]);
   const differences = ran.output === "" ? [] : JSON.parse(ran.output).differences;
   const changes = differences.flatMap((one) => one.changes);
+  const unchecked = [
+    ...new Set(differences.flatMap((one) => one.unchecked ?? []).map(({ code }) => code)),
+  ];
   const data = [...new Set(changes.flatMap(({ rank, code }) => (rank === "data" ? code : [])))];
   return {
     ...ran,
     differences,
     changes,
     data,
-    codes: changes.map(({ rank, code }) => `${rank} ${code}`),
+    unchecked,
+    codes: [
+      ...unchecked.map((code) => `unchecked ${code}`),
+      ...changes.map(({ rank, code }) => `${rank} ${code}`),
+    ],
   };
 }
 

@@ -11,7 +11,6 @@ const bystander = {
     "name: unrelated\nservices: { db: { image: milvusdb/milvus:v2.6.27 } }\n",
 };
 
-/** A line that only names the file is not enough, because each of these files is known to be an input. */
 async function reportOf(before: Texts, after: Texts): Promise<readonly string[]> {
   const isRemoval = Object.keys(after).length < Object.keys(before).length;
   const below = (folder: string, texts: Texts) =>
@@ -28,7 +27,7 @@ async function reportOf(before: Texts, after: Texts): Promise<readonly string[]>
   expect(exit, errors).toBeLessThan(2);
   return [
     ...codes,
-    ...differences.flatMap(({ warnings }) => warnings),
+    ...differences.flatMap(({ warnings, note }) => [...warnings, ...(note ? [note] : [])]),
     ...(exit === 1 ? ["fails"] : []),
   ];
 }

@@ -25,7 +25,14 @@ function committed(files) {
   return repository;
 }
 
-const gate = (path = ".", ref = "main") => ["diff", path, "--against", ref, "--fail-on", "data"];
+const gate = (path = ".", ref = "main") => [
+  "diff",
+  path,
+  "--against",
+  ref,
+  "--fail-on",
+  "unchecked",
+];
 const program = (name, out) =>
   `cluster ${name} standalone < milvus 2.6.27; target compose { out "${out}" } >`;
 
@@ -92,7 +99,7 @@ const overlay = {
 
 test.each([
   ["kustomize", overlay, "kustomization.yaml", "one", "two", 1],
-  ["kustomize", overlay, "kustomization.yaml", "team: a", "team: b", 0],
+  ["kustomize", overlay, "kustomization.yaml", "team: a", "team: b", 1],
   ["kustomize", overlay, "web/app.yaml", "1.4", "1.5", 0],
   ["kustomize", overlay, "base/milvus.yaml", "spec:", "spec: # A comment.", 0],
   ["helm", chart, "chart/values.yaml", "false", "true", 1],

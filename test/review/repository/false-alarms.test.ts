@@ -26,13 +26,13 @@ describe("MinIO gains a start script", () => {
       "passes",
     ],
     ["that uploads", script("/usr/bin/mc cp --recursive /icons/ local/$$BUCKET/icons/"), "passes"],
-    ["that copies into the data folder", script("mc cp --recursive /old/ /data/"), "unknown-data"],
+    ["that copies into the data folder", script("mc cp --recursive /old/ /data/"), "unchecked"],
     ["with another folder", script(login, "/data/new"), "moved-volume"],
-    ["with a computed folder", script("d=new", "/data/$$d"), "unknown-data"],
-    ["that deletes", script("rm -rf /data/*"), "unknown-data"],
-    ["that deletes in a substitution", script('a="$$(rm -r /data/b)"'), "unknown-data"],
-    ["that writes", script("echo >/data/.minio.sys/format.json"), "unknown-data"],
-    ["that sets the drives", script("export MINIO_VOLUMES=/other"), "unknown-data"],
+    ["with a computed folder", script("d=new", "/data/$$d"), "unchecked"],
+    ["that deletes", script("rm -rf /data/*"), "unchecked"],
+    ["that deletes in a substitution", script('a="$$(rm -r /data/b)"'), "unchecked"],
+    ["that writes", script("echo >/data/.minio.sys/format.json"), "unchecked"],
+    ["that sets the drives", script("export MINIO_VOLUMES=/other"), "unchecked"],
   ]);
 });
 
@@ -52,7 +52,7 @@ describe("MinIO's script is in a file, next to a folder of pictures", () => {
 
   expectCases(files, [
     ["the script moves into the command", inline(start), "passes"],
-    ["and gets another folder", inline(start.replace("/data", "/icons")), "unknown-data"],
+    ["and gets another folder", inline(start.replace("/data", "/icons")), "unchecked"],
     ["and the data moves", inline(start, mounts.replace("./minio", "./new")), "moved-volume"],
     ["the pictures move", { "compose.yaml": ["./icons:", "./art:"] }, "passes"],
     ["the data moves", { "compose.yaml": ["./minio:", "./new:"] }, "moved-volume"],
@@ -89,7 +89,7 @@ describe("Milvus has a start script", () => {
   expectCases(files, [
     ["its mounts change places", edit(`${data}, ${script}`, `${script}, ${data}`), "passes"],
     ["it loses its init process", edit("/tini, --, ", ""), "passes"],
-    ["its script gets an argument", edit("/start.sh]", "/start.sh, new]"), "unknown-data"],
+    ["its script gets an argument", edit("/start.sh]", "/start.sh, new]"), "unchecked"],
   ]);
 });
 
@@ -120,12 +120,12 @@ describe("etcd has a script that can't be read, and the env_file is missing", ()
       "passes",
     ],
     ["its script moves into the command", inline(start), "passes"],
-    ["and gets another folder", inline(start.replace("/data", "/data/new")), "unknown-data"],
-    ["its file gets another folder", { "start.sh": ["/data", "/data/new"] }, "unknown-data"],
+    ["and gets another folder", inline(start.replace("/data", "/data/new")), "unchecked"],
+    ["its file gets another folder", { "start.sh": ["/data", "/data/new"] }, "unchecked"],
     [
       "etcd gets a variable",
       { "compose.yaml": ["  etcd:\n", "  etcd:\n    environment: {DIR: new}\n"] },
-      "unknown-data",
+      "unchecked",
     ],
   ]);
 });
@@ -156,9 +156,9 @@ spec:
   };
 
   expectCases(files, [
-    ["another branch", { "apps/values.yaml": ["master", "main"] }, "named"],
-    ["another chart", { "apps/values.yaml": ["4.2.58", "5.0.19"] }, "chart"],
-    ["another namespace", { "apps/values.yaml": ["search", "other"] }, "namespace"],
+    ["another branch", { "apps/values.yaml": ["master", "main"] }, "unchecked"],
+    ["another chart", { "apps/values.yaml": ["4.2.58", "5.0.19"] }, "unchecked"],
+    ["another namespace", { "apps/values.yaml": ["search", "other"] }, "unchecked"],
   ]);
 });
 
@@ -185,13 +185,9 @@ COPY . /app
     ["a file of another stage", { "web.yaml": ["2", "4"] }, "passes"],
     ["another stage", { Dockerfile: ["/app", "/srv"] }, "passes"],
     ["its argument", { Dockerfile: ["3.12", "3.13"] }, "passes"],
-    [
-      "a file of a stage that it copies from",
-      { "user.yaml": ["photos", "other"] },
-      "minio.bucketName",
-    ],
-    ["its own argument", { Dockerfile: ["v2.6.27", "v3.0.6"] }, "unknown-data"],
-    ["the target", { "compose.yaml": ["target: milvus", "target: settings"] }, "unknown-data"],
+    ["a file of a stage that it copies from", { "user.yaml": ["photos", "other"] }, "unchecked"],
+    ["its own argument", { Dockerfile: ["v2.6.27", "v3.0.6"] }, "unchecked"],
+    ["the target", { "compose.yaml": ["target: milvus", "target: settings"] }, "unchecked"],
   ]);
 });
 
@@ -207,11 +203,11 @@ describe("MinIO has a start script, and the project's env_file", () => {
 
   expectCases(filesWith("mc cp /logo.png local/pictures"), [
     ["a variable that nothing names", edit("=1", "=2"), "passes"],
-    ["one that the script names", edit("=a", "=b"), "unknown-data"],
-    ["one of MinIO", edit("=/data", "=/other"), "unknown-data"],
+    ["one that the script names", edit("=a", "=b"), "unchecked"],
+    ["one of MinIO", edit("=/data", "=/other"), "unchecked"],
   ]);
   expectCases(filesWith(". /setup.sh"), [
-    ["any variable, if the script runs another one", edit("=1", "=2"), "unknown-data"],
+    ["any variable, if the script runs another one", edit("=1", "=2"), "unchecked"],
   ]);
 });
 
@@ -246,7 +242,7 @@ spec:
     "gitops, finalizers: [resources-finalizer.argocd.argoproj.io]",
   );
   expectCases({ "application.yaml": cascading, "search/all.yaml": manifests }, [
-    ["and an Application that deletes its objects moves", move, "metadata.namespace"],
+    ["and an Application that deletes its objects moves", move, "unchecked"],
   ]);
 });
 
@@ -260,12 +256,8 @@ ${resource.replace(/^(?=.)/gm, "    ")}    status: {}
 `.replace("components: {", "$&resources: {limits: {memory: 8Gi}}, ");
 
   expectCases({ "platform.yaml": template }, [
-    ["more memory", { "platform.yaml": ["8Gi", "16Gi"] }, "named"],
-    [
-      "another bucket",
-      { "platform.yaml": ["photos", "other"] },
-      "spec.template.spec.config.minio.bucketName",
-    ],
+    ["more memory", { "platform.yaml": ["8Gi", "16Gi"] }, "unchecked"],
+    ["another bucket", { "platform.yaml": ["photos", "other"] }, "unchecked"],
   ]);
 });
 
@@ -300,11 +292,7 @@ describe("a folder has the values of several charts", () => {
 
   expectCases(files, [
     ["those of another chart go", { "hack/kong_values.yaml": null }, "passes"],
-    [
-      "further ones for Milvus change",
-      { "hack/prod.yaml": ["photos", "other"] },
-      "minio.bucketName",
-    ],
+    ["further ones for Milvus change", { "hack/prod.yaml": ["photos", "other"] }, "unchecked"],
     ["a Dockerfile that nothing builds goes", { "image/Containerfile": null }, "passes"],
   ]);
 });

@@ -124,7 +124,7 @@ test("a file that CI lacks matters only if the cluster changes", async () => {
   write("shop/docker-compose.yml", text);
   expect(await diff("shop/docker-compose.yml")).toMatch(/^0 .*\nwarning: [^\n]*local.env/s);
   write("shop/docker-compose.yml", text.replace("{ ETCD", "{ MINIO_BUCKET_NAME: a-bucket, ETCD"));
-  expect(await diff("shop/docker-compose.yml")).toMatch(/^1 .*data at risk:?\n+[^\n]*local\.env/s);
+  expect(await diff("shop/docker-compose.yml")).toMatch(/^0 .*\nnot checked: [^\n]*local\.env/s);
 });
 
 test("an override file stands for its deployment", async () => {
@@ -137,23 +137,23 @@ test("an override file stands for its deployment", async () => {
 const withEnvFile = `${handWritten}    env_file: local.env\n`;
 
 test.each([
-  ["a memory limit", 0, (text) => `${text}    mem_limit: 8g\n`],
-  ["a port and a label", 0, (text) => `${text}    ports: ["19530:19530"]\n    labels: [a=b]\n`],
-  ["the patch", 0, (text) => text.replace("2.6.27", "2.6.26")],
-  ["the log level", 0, (text) => text.replace("{ ETCD", "{ LOG_LEVEL: debug, ETCD")],
+  ["a memory limit", true, (text) => `${text}    mem_limit: 8g\n`],
+  ["a port and a label", true, (text) => `${text}    ports: ["19530:19530"]\n    labels: [a=b]\n`],
+  ["the patch", true, (text) => text.replace("2.6.27", "2.6.26")],
+  ["the log level", true, (text) => text.replace("{ ETCD", "{ LOG_LEVEL: debug, ETCD")],
   [
     "an address that the file may set too",
-    1,
+    false,
     (text) => text.replace('ETCD_ENDPOINTS: "etcd:2379", ', ""),
   ],
-  ["a volume", 1, (text) => text.replace("volumes/minio", "other")],
-  ["its name", 1, (text) => text.replace("local.env", "other.env")],
-  ["its line", 1, () => handWritten],
-])("if the env_file is missing, a change of %s exits with %d", async (_, exit, edit) => {
+  ["a volume", false, (text) => text.replace("volumes/minio", "other")],
+  ["its name", false, (text) => text.replace("local.env", "other.env")],
+  ["its line", false, () => handWritten],
+])("if the env_file is missing, a change of %s is checked: %s", async (_, isChecked, edit) => {
   rmSync(join(cwd, "shop/local.env"));
   write("shop/docker-compose.yml", edit(withEnvFile));
   const result = await diff("shop/docker-compose.yml");
-  expect(result).toMatch(exit === 0 ? /^0 .*\nwarning: [^\n]*local.env/s : /^1 .*data at risk/);
+  expect(result).toMatch(isChecked ? /^0 .*\nwarning: [^\n]*local.env/s : /^0 .*\nnot checked: /s);
 });
 
 test("a branch is compared from where the checkout left it", async () => {
@@ -226,13 +226,13 @@ test.each([
     "a template sets it",
     "app/.env.example",
     "DIR=/mnt/big\n",
-    /^1 .*data at risk:?\n+[^\n]*\bDIR\b[^\n]*\.env /s,
+    /^0 .*\nnot checked: [^\n]*\bDIR\b[^\n]*\.env /s,
   ],
   [
     "Git ignores .env",
     "app/.gitignore",
     ".env\n",
-    /^1 .*data at risk:?\n+[^\n]*\bDIR\b[^\n]*\.env /s,
+    /^0 .*\nnot checked: [^\n]*\bDIR\b[^\n]*\.env /s,
   ],
   ["nothing hints at .env", "app/.env.example", "# DIR=.\n", /^0 /],
 ])("a renamed variable without .env, if %s", async (_, file, text, expected) => {

@@ -153,7 +153,7 @@ test.each([
     "names another folder",
     {},
     { "application.yaml": application.replace("deploy/prod", "deploy/other") },
-    "spec.source.path",
+    "application.yaml will no longer install",
   ],
   [
     "helmCharts",
@@ -361,7 +361,7 @@ configMapGenerator: [{name: own, namespace: search, files: [values.yaml], option
       inline,
       "old",
       "",
-      /^1 .*data at risk.*(?:deployment's files|`resources`)/s,
+      /^1 .*data at risk.*(?:deployment's files|no longer install)/s,
     ],
   ])("%s", async (_, files, folder, installed, result) => {
     const { top, write, remove, commit, milvusc } = createRepository();
@@ -440,4 +440,25 @@ describe("valuesFrom in a render", () => {
       "moved-objects",
     ],
   ]);
+});
+
+test.each([
+  ["its folder", false],
+  ["its target and its folder", true],
+])("with `gitops`, removing %s puts data at risk", async (_, removesTarget) => {
+  const { top, write, remove, commit, milvusc } = createRepository();
+  onTestFinished(() => rmSync(top, { recursive: true }));
+  const program = (more) =>
+    `cluster shop standalone < milvus 2.6.28; target compose { out "local" }${more} >`;
+  write("cluster.mvs", program('; target k8s { out "prod"; gitops flux }'));
+  await milvusc("build");
+  commit();
+
+  remove("prod");
+  if (removesTarget) write("cluster.mvs", program(""));
+  const diff = () => milvusc("diff", ".", "--against", "main", "--fail-on", "data");
+  expect(await diff()).toMatch(/^1 .*deletes the cluster's generated files in prod/s);
+
+  write(".milvusc.yaml", "allow: [{ code: data-left-behind, paths: [prod/], reason: retired }]");
+  expect(await diff()).toMatch(/^0 /);
 });

@@ -591,22 +591,31 @@ describe("a commit of notes and source code", () => {
   });
 
   test.each([
-    ["chart/templates/pod.txt", { "chart/Chart.yaml": "name: a\n" }],
+    [
+      "chart/templates/pod.txt",
+      { "chart/Chart.yaml": "name: a\n", "chart/values.yaml": "milvus: {}\n" },
+    ],
     ["conf/start.py", { Dockerfile: "FROM milvusdb/milvus\nCOPY \\\n conf/* /\n" }],
-    ["a.txt", { "kustomization.yaml": "configMapGenerator: [{ name: a, envs: [a.txt] }]\n" }],
-    ["conf/unknown.kind", {}],
-    ["Dockerfile.py", {}],
+    [
+      "a.txt",
+      {
+        "milvus.yaml": "kind: Milvus\n",
+        "kustomization.yaml":
+          "resources: [milvus.yaml]\nconfigMapGenerator: [{ name: a, envs: [a.txt] }]\n",
+      },
+    ],
+    ["milvus/unknown.kind", {}],
   ])("is compared if it has %s", async (name, files) => {
     commit({ [name]: good, ...files });
     stage({ [name]: bad, "README.md": "# Shop\n" });
     expect(await runDiff()).not.toMatch(shortcut);
   });
 
-  test("is stopped if a deployment becomes a note", async () => {
+  test("is mentioned if a deployment becomes a note", async () => {
     commit({ "compose.yaml": compose });
     repository.move("compose.yaml", "compose.md");
     stage();
-    expect(await runHook("diff")).toMatch(/^1 /);
+    expect(await runHook("diff")).toMatch(/^0 compose.yaml: .*no longer in the files/);
   });
 });
 
@@ -646,5 +655,15 @@ test("the diff hook mentions wider access, and stops it with --fail-on access", 
   expect(await runHook("diff")).toMatch(/^0 .*opens access/);
   expect(await runHook("diff", "--fail-on", "data,access")).toMatch(
     /^1 .*\nresult: [^\n]*opens access/s,
+  );
+});
+
+test("the diff hook names a change that it couldn't check, and stops it with --fail-on unchecked", async () => {
+  commit({ "compose.yaml.j2": compose });
+  stage({ "compose.yaml.j2": `name: "{{ project }}"\n${compose}` });
+  const line = /not checked: compose.yaml.j2: .*templates\n/;
+  expect(await runHook("diff")).toMatch(new RegExp(`^0 ${line.source}$`));
+  expect(await runHook("diff", "--fail-on", "unchecked")).toMatch(
+    new RegExp(`^1 ${line.source}.*allow unexplained-change`),
   );
 });

@@ -27,33 +27,33 @@ describe("Flux", () => {
     ),
   };
   expectCases(files, [
-    ["no more variables", { "eu/db.yaml": [from, ""] }, "spec.postBuild.substituteFrom.name"],
+    ["no more variables", { "eu/db.yaml": [from, ""] }, "unchecked"],
+    ["other variables", { "eu/db.yaml": ["settings", "more"] }, "unchecked"],
     [
-      "other variables",
-      { "eu/db.yaml": ["settings", "more"] },
-      "spec.postBuild.substituteFrom.name",
+      "another cluster",
+      { "eu/db.yaml": null, "us/db.yaml": files["eu/db.yaml"] },
+      "deleted-deployment",
     ],
-    ["another cluster", { "eu/db.yaml": null, "us/db.yaml": files["eu/db.yaml"] }, "spec.path"],
-    ["another file", { "eu/db.yaml": null, "eu/milvus.yaml": files["eu/db.yaml"] }, "passes"],
-    ["another publisher", { "eu/charts.yaml": ["milvus-io", "bitnami"] }, "spec.url"],
-    ["the chart's new address", { "eu/charts.yaml": ["milvus-io", "zilliztech"] }, "counted"],
-    ["Milvus is ignored", { ".sourceignore": "db/\n" }, "db/release.yaml"],
-    ["notes are ignored", { ".sourceignore": "*.md\n" }, "counted"],
+    ["another file", { "eu/db.yaml": null, "eu/milvus.yaml": files["eu/db.yaml"] }, "unchecked"],
+    ["another publisher", { "eu/charts.yaml": ["milvus-io", "bitnami"] }, "unchecked"],
+    ["the chart's new address", { "eu/charts.yaml": ["milvus-io", "zilliztech"] }, "unchecked"],
+    ["Milvus is ignored", { ".sourceignore": "db/\n" }, "unchecked"],
+    ["notes are ignored", { ".sourceignore": "*.md\n" }, "unchecked"],
     ["source code", { "main.py": "print(1)\n" }, "silent"],
     [
       "a new exclude",
       { ".milvusc.yaml": "exclude: [eu/]", "eu/settings.yaml": ["photos", "b"] },
-      "BUCKET",
+      "unchecked",
     ],
   ]);
   const patch = `patches: [{target: {kind: Kustomization, labelSelector: "plain notin (true)"}, patch: "spec: {${from}}"}]`;
   expectCases({ ...files, "eu/db.yaml": flux("db"), "eu/sync.yaml": flux("eu", patch) }, [
-    ["a variable from a parent's patch", { "eu/settings.yaml": ["photos", "b"] }, "BUCKET"],
-    ["another variable from there", { "eu/settings.yaml": ["red", "blue"] }, "counted"],
+    ["a variable from a parent's patch", { "eu/settings.yaml": ["photos", "b"] }, "unchecked"],
+    ["another variable from there", { "eu/settings.yaml": ["red", "blue"] }, "unchecked"],
     [
       "a label that evades the patch",
       { "eu/db.yaml": ["sync,", 'sync, labels: {plain: "true"},'] },
-      "metadata.labels.plain",
+      "unchecked",
     ],
   ]);
 });
@@ -80,7 +80,9 @@ test.each([
     { "app.yaml": [from, to] },
   );
   expect([
-    ...edited.changes.map(({ message }) => message),
+    ...JSON.parse(edited.json)
+      .differences.flatMap(({ changes, unchecked = [] }) => [...changes, ...unchecked])
+      .map(({ message }) => message),
     ...warningsIn(edited.text),
   ]).toMatchSnapshot();
 });
@@ -116,16 +118,12 @@ replacements:
 `,
     },
     [
-      ["a copied value", { "shared/settings.yaml": ["/srv/a", "/srv/b"] }, "data.service"],
-      ["a value beside it", { "shared/settings.yaml": ["red", "blue"] }, "counted"],
-      ["a later patch with its digest", { [overlay]: ["26@sha256:a", "27@sha256:b"] }, "named"],
-      ["an earlier patch", { [overlay]: ["26@sha256:a", "25@sha256:b"] }, "images.newTag"],
+      ["a copied value", { "shared/settings.yaml": ["/srv/a", "/srv/b"] }, "unchecked"],
+      ["a value beside it", { "shared/settings.yaml": ["red", "blue"] }, "unchecked"],
+      ["a later patch with its digest", { [overlay]: ["26@sha256:a", "27@sha256:b"] }, "unchecked"],
+      ["an earlier patch", { [overlay]: ["26@sha256:a", "25@sha256:b"] }, "unchecked"],
       ["another node", { "base/db.yaml": ["node-a", "node-b"] }, "moved-volume"],
-      [
-        "another node in a patch",
-        { [overlay]: ["ssd", "nvme"] },
-        "spec.template.spec.nodeSelector.disk",
-      ],
+      ["another node in a patch", { [overlay]: ["ssd", "nvme"] }, "unchecked"],
     ],
   );
 });
@@ -140,7 +138,7 @@ describe("the operator's resource", () => {
       "mail.yaml": object("Service", "mail", "spec: {type: ExternalName, externalName: nas-a}"),
     },
     [
-      ["the store's alias", { "s3.yaml": ["nas-a", "nas-b"] }, "spec.externalName"],
+      ["the store's alias", { "s3.yaml": ["nas-a", "nas-b"] }, "unchecked"],
       ["another alias", { "mail.yaml": ["nas-a", "nas-b"] }, "counted"],
       ["rows expire sooner", { "db.yaml": ["600", "60"] }, "expired-rows"],
       ["rows expire later", { "db.yaml": ["600", "6000"] }, "passes"],
@@ -162,11 +160,11 @@ describe("a chart above", () => {
       "shop/values.yaml": `ingest:\n  enabled: true\n  workers: 2\n  milvus:\n${indented(values, 4)}`,
     },
     [
-      ["turns the Application off", { "boot/values.yaml": ["true", "false"] }, "metrics"],
-      ["is told to turn it off", { "root.yaml": ["web", "metrics"] }, "metrics"],
+      ["turns the Application off", { "boot/values.yaml": ["true", "false"] }, "unchecked"],
+      ["is told to turn it off", { "root.yaml": ["web", "metrics"] }, "unchecked"],
       ["turns another off", { "boot/values.yaml": ["web: true", "web: false"] }, "counted"],
-      ["drops the chart in between", { "shop/Chart.yaml": "name: shop\n" }, "dependencies.name"],
-      ["turns that chart off", { "shop/values.yaml": ["true", "false"] }, "ingest.enabled"],
+      ["drops the chart in between", { "shop/Chart.yaml": "name: shop\n" }, "unchecked"],
+      ["turns that chart off", { "shop/values.yaml": ["true", "false"] }, "unchecked"],
       ["scales that chart", { "shop/values.yaml": ["workers: 2", "workers: 3"] }, "passes"],
       ["drops another chart", { "shop/Chart.yaml": [", {name: redis}", ""] }, "passes"],
     ],
@@ -180,19 +178,15 @@ describe("a template of a chart", () => {
   const probe =
     "{{- if .Values.check }}\n          livenessProbe:\n            httpGet: {path: /healthz}\n          {{- end }}\n          env:";
   expectCases(chart, [
-    ["gets annotations", { [path]: ["spec:", annotations] }, "named"],
-    ["gets a probe", { [path]: ["env:", probe] }, "named"],
-    [
-      "gets another condition",
-      { [path]: ["if .Values", "if not .Values"] },
-      "spec.template.spec.volumes.persistentVolumeClaim.claimName",
-    ],
-    ["is ignored", { "chart/.helmignore": "db.yaml\n" }, path],
-    ["is renamed", { [path]: null, "chart/templates/milvus.yaml": chart[path] }, "passes"],
+    ["gets annotations", { [path]: ["spec:", annotations] }, "unchecked"],
+    ["gets a probe", { [path]: ["env:", probe] }, "unchecked"],
+    ["gets another condition", { [path]: ["if .Values", "if not .Values"] }, "unchecked"],
+    ["is ignored", { "chart/.helmignore": "db.yaml\n" }, "unchecked"],
+    ["is renamed", { [path]: null, "chart/templates/milvus.yaml": chart[path] }, "unchecked"],
   ]);
 
   expectCases({ ...chart, [path]: `{{- define "a" }}b{{ end }}\n${chart[path]}` }, [
-    ["also defines a helper", { "chart/values.yaml": ["vectors", "search"] }, "disk.claim"],
+    ["also defines a helper", { "chart/values.yaml": ["vectors", "search"] }, "unchecked"],
   ]);
 
   test("is no deployment by itself", async () => {
@@ -211,8 +205,8 @@ describe("a module of Terraform", () => {
   const installed =
     'resource "helm_release" "a" {\n  chart = "milvus"\n  values = [yamlencode({ externalS3 = { cloudProvider = "azure", accessKey = "one", bucketName = var.bucket } })]\n}\n';
   expectCases({ "db/main.tf": installed, "prod/main.tf": call + store, "test/main.tf": call }, [
-    ["is no longer called", { "prod/main.tf": store }, "module.db.helm_release.a"],
-    ["is renamed", { "prod/main.tf": ['"db"', '"search"'] }, "module.search.helm_release.a"],
+    ["is no longer called", { "prod/main.tf": store }, "unchecked"],
+    ["is renamed", { "prod/main.tf": ['"db"', '"search"'] }, "unchecked"],
     [
       "is moved",
       {
@@ -221,17 +215,13 @@ describe("a module of Terraform", () => {
           'moved {\n  from = module.db\n  to = module.search\n}\nmodule "search"',
         ],
       },
-      "passes",
+      "unchecked",
     ],
-    ["is turned off", { "prod/main.tf": ["  bucket", "  count = 0\n  bucket"] }, "module.db.count"],
-    ["is called once more", { "dev/main.tf": call }, "passes"],
-    ["gets another bucket from a module", { "prod/main.tf": ["photos", "images"] }, "module.s3.id"],
-    ["keeps the bucket with other tags", { "prod/main.tf": ['"a"', '"b"'] }, "counted"],
-    [
-      "gets another account",
-      { "db/main.tf": ["one", "two"] },
-      "helm_release.a.values.externalS3.accessKey",
-    ],
+    ["is turned off", { "prod/main.tf": ["  bucket", "  count = 0\n  bucket"] }, "unchecked"],
+    ["is called once more", { "dev/main.tf": call }, "unchecked"],
+    ["gets another bucket from a module", { "prod/main.tf": ["photos", "images"] }, "unchecked"],
+    ["keeps the bucket with other tags", { "prod/main.tf": ['"a"', '"b"'] }, "unchecked"],
+    ["gets another account", { "db/main.tf": ["one", "two"] }, "unchecked"],
   ]);
 });
 
@@ -261,7 +251,7 @@ describe("a deployment is still in the files", () => {
     "charts/db/Chart.yaml": parent.replace("shop", "db"),
   };
   expectCases({ "Chart.yaml": parent, "values.yaml": `web: 1\n${section}` }, [
-    ["values move into a subchart", { ...moved, "charts/db/values.yaml": section }, "passes"],
+    ["values move into a subchart", { ...moved, "charts/db/values.yaml": section }, "unchecked"],
     [
       "they move and change",
       { ...moved, "charts/db/values.yaml": section.replace("Count: 1", "Count: 3") },

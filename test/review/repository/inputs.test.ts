@@ -17,27 +17,27 @@ describe("values beside the values", () => {
       "jobs: {a: {env: {SPACE: a}, steps: [{uses: actions/checkout@v4}, {run: helm upgrade x -n $SPACE -f values.yaml}]}}\n",
   };
   expectCases(files, [
-    ["a bucket", { "prod.yaml": ["photos", "images"] }, "minio.bucketName"],
-    ["a new file", { "eu.yaml": "minio: {rootPath: eu}\n" }, "minio.rootPath"],
-    ["a deleted file", { "prod.yaml": null }, "minio.bucketName"],
+    ["a bucket", { "prod.yaml": ["photos", "images"] }, "unchecked"],
+    ["a new file", { "eu.yaml": "minio: {rootPath: eu}\n" }, "unchecked"],
+    ["a deleted file", { "prod.yaml": null }, "unchecked"],
     [
       "a section that another file turns on",
       { "values.yaml": ["bucketName: photos", "bucketName: images"] },
-      "externalS3.bucketName",
+      "unchecked",
     ],
     [
       "a memory limit",
       { "prod.yaml": ["first}", "first, resources: {limits: {memory: 1Gi}}}"] },
-      "named",
+      "unchecked",
     ],
-    ["a variable of the script", { "deploy.sh": ["=a", "=b"] }, "named"],
+    ["a variable of the script", { "deploy.sh": ["=a", "=b"] }, "unchecked"],
     [
       "a variable of the workflow",
       { ".github/workflows/deploy.yml": ["SPACE: a", "SPACE: b"] },
-      "named",
+      "unchecked",
     ],
-    ["a rotated password", { "prod.yaml": ["first", "second"] }, "silent"],
-    ["a renamed file", { "prod.yaml": null, "live.yaml": files["prod.yaml"] }, "counted"],
+    ["a rotated password", { "prod.yaml": ["first", "second"] }, "unchecked"],
+    ["a renamed file", { "prod.yaml": null, "live.yaml": files["prod.yaml"] }, "unchecked"],
     ["the values of another chart", { "redis.yaml": ["true", "false"] }, "counted"],
     ["a comment in the script", { "deploy.sh": ["Run it", "Start it"] }, "silent"],
     [
@@ -54,7 +54,7 @@ describe("values beside the values", () => {
   const encrypted = (text: string) =>
     `cluster: {enabled: "ENC[${text}]"}\nexternalS3: {bucketName: "ENC[${text}]", secretKey: "ENC[${text}]"}\nsops:\n  mac: ENC[${text}]\n`;
   expectCases({ "values.yaml": values, "secrets.yaml": encrypted("abc") }, [
-    ["a file that SOPS has encrypted anew", { "secrets.yaml": encrypted("xyz") }, "named"],
+    ["a file that SOPS has encrypted anew", { "secrets.yaml": encrypted("xyz") }, "unchecked"],
   ]);
 });
 
@@ -112,30 +112,22 @@ locals {
   };
   const edit = (from: string, to: string) => ({ "db/main.tf": [from, to] });
   expectCases(files, [
-    [
-      "the release's name",
-      edit('name       = "milvus"', 'name = "vectors"'),
-      "helm_release.milvus.name",
-    ],
-    ["a patch release of the chart", edit("5.0.19", "5.0.22"), "named"],
-    ["another series of the chart", edit("5.0.19", "6.0.0"), "helm_release.milvus.version"],
-    ["a set", edit("var.bucket", '"images"'), "helm_release.milvus.minio.bucketName"],
-    ["a count", edit("  timeout ", "  count = 0\n  timeout "), "helm_release.milvus.count"],
-    [
-      "a text in place",
-      edit("rootPath:", "bucketName:"),
-      "helm_release.milvus.values.externalS3.bucketName",
-    ],
-    ["a local", edit('"one"', '"two"'), "local.root"],
+    ["the release's name", edit('name       = "milvus"', 'name = "vectors"'), "unchecked"],
+    ["a patch release of the chart", edit("5.0.19", "5.0.22"), "unchecked"],
+    ["another series of the chart", edit("5.0.19", "6.0.0"), "unchecked"],
+    ["a set", edit("var.bucket", '"images"'), "unchecked"],
+    ["a count", edit("  timeout ", "  count = 0\n  timeout "), "unchecked"],
+    ["a text in place", edit("rootPath:", "bucketName:"), "unchecked"],
+    ["a local", edit('"one"', '"two"'), "unchecked"],
     [
       "the resource that names the namespace",
       edit('name   = "search"', 'name = "vectors"'),
-      "kubernetes_namespace.search.metadata",
+      "unchecked",
     ],
-    ["a default", { "db/variables.tf": ["photos", "images"] }, "var.bucket"],
-    ["tfvars", { "db/prod.tfvars": ["live", "dead"] }, "var.bucket"],
-    ["an argument of the module", { "prod/main.tf": ["given", "taken"] }, "var.bucket"],
-    ["a file of values", { "db/more.yaml": ["one", "two"] }, "etcd.name"],
+    ["a default", { "db/variables.tf": ["photos", "images"] }, "unchecked"],
+    ["tfvars", { "db/prod.tfvars": ["live", "dead"] }, "unchecked"],
+    ["an argument of the module", { "prod/main.tf": ["given", "taken"] }, "unchecked"],
+    ["a file of values", { "db/more.yaml": ["one", "two"] }, "unchecked"],
     [
       "the block is commented out",
       {
@@ -143,23 +135,19 @@ locals {
       },
       "deleted-deployment",
     ],
-    ["a variable for memory", { "db/variables.tf": ["8Gi", "9Gi"] }, "named"],
-    [
-      "a renamed block",
-      edit('"helm_release" "milvus"', '"helm_release" "db"'),
-      "module.db.helm_release.db",
-    ],
+    ["a variable for memory", { "db/variables.tf": ["8Gi", "9Gi"] }, "unchecked"],
+    ["a renamed block", edit('"helm_release" "milvus"', '"helm_release" "db"'), "unchecked"],
     [
       "a renamed block that is moved",
       {
         ...edit('"helm_release" "milvus"', '"helm_release" "db"'),
         "db/moved.tf": "moved {\n  from = helm_release.milvus\n  to = helm_release.db\n}\n",
       },
-      "counted",
+      "unchecked",
     ],
     ["another block", edit("1.0.0", "1.1.0"), "counted"],
-    ["a timeout", edit("600", "900"), "silent"],
-    ["a rotated password", edit('"first"', '"second"'), "silent"],
+    ["a timeout", edit("600", "900"), "unchecked"],
+    ["a rotated password", edit('"first"', '"second"'), "unchecked"],
     [
       "other variables and labels",
       {
@@ -168,16 +156,16 @@ locals {
         "db/variables.tf": ["The bucket", "A bucket"],
         "prod/main.tf": ["= 1", "= 2"],
       },
-      "counted",
+      "unchecked",
     ],
     ["terraform fmt", { "db/main.tf": main.replaceAll(/ +=/g, " =") }, "silent"],
     ["saved on Windows", { "db/main.tf": `\ufeff${main.replaceAll("\n", "\r\n")}` }, "silent"],
     [
       "a set, after a byte order mark",
       { "db/main.tf": `\ufeff${main.replace("var.bucket", '"images"')}` },
-      "helm_release.milvus.minio.bucketName",
+      "unchecked",
     ],
-    ["a renamed file", { "db/main.tf": null, "db/milvus.tf": main }, "counted"],
+    ["a renamed file", { "db/main.tf": null, "db/milvus.tf": main }, "unchecked"],
   ]);
 });
 
@@ -209,30 +197,39 @@ releases:
         [
           "templated values",
           { "values.yaml.gotmpl": ["{mode: standalone}", "{mode: distributed}"] },
-          "minio.mode",
+          "unchecked",
         ],
-        ["a value of the environment", { "prod.yaml": ["photos", "images"] }, "s3.bucket"],
-        ["another value of the environment", { "prod.yaml": ["size: 1", "size: 2"] }, "passes"],
-        ["a rotated password", { "values.yaml.gotmpl": ["first", "second"] }, "passes"],
-        ["another release", { [name]: ["1.0.0", "1.1.0"] }, "passes"],
+        ["a value of the environment", { "prod.yaml": ["photos", "images"] }, "unchecked"],
+        ["a rotated password", { "values.yaml.gotmpl": ["first", "second"] }, "unchecked"],
       ],
     );
   });
+  expectCases(
+    {
+      "helmfile.yaml": helmfile,
+      "values.yaml.gotmpl": template,
+      "prod.yaml": "cache: {size: 1}\n",
+    },
+    [
+      ["another value of the environment", { "prod.yaml": ["size: 1", "size: 2"] }, "passes"],
+      ["another release", { "helmfile.yaml": ["1.0.0", "1.1.0"] }, "passes"],
+    ],
+  );
   expectCases({ "helmfile.yaml": helmfile.replace(".gotmpl", ""), "values.yaml": values }, [
     [
       "installed: false",
       { "helmfile.yaml": ["    timeout", "    installed: false\n    timeout"] },
-      "installed",
+      "unchecked",
     ],
     [
       "kubeContext",
       { "helmfile.yaml": ["    timeout", "    kubeContext: far\n    timeout"] },
-      "kubeContext",
+      "unchecked",
     ],
     [
       "a default context",
       { "helmfile.yaml": ["releases:", "helmDefaults: {kubeContext: far}\nreleases:"] },
-      "helmDefaults.kubeContext",
+      "unchecked",
     ],
     [
       "a default timeout",
@@ -256,11 +253,11 @@ describe("the maps around a release", () => {
         values: {cluster: {enabled: false}, minio: {mode: standalone}}
 `;
   expectCases({ "play.yaml": play }, [
-    ["the hosts", { "play.yaml": ["prod", "test"] }, "hosts"],
+    ["the hosts", { "play.yaml": ["prod", "test"] }, "unchecked"],
     [
       "the task's environment",
       { "play.yaml": `${play}      environment: {K8S_AUTH_CONTEXT: far}\n` },
-      "tasks.environment.K8S_AUTH_CONTEXT",
+      "unchecked",
     ],
     [
       "a title and another task",
@@ -275,9 +272,9 @@ describe("the maps around a release", () => {
     [
       "a patch of a chart that Kustomize renders",
       { "kustomization.yaml": patch("db-etcd") },
-      "spec.serviceName",
+      "unchecked",
     ],
-    ["a patch of something else", { "kustomization.yaml": patch("web") }, "silent"],
+    ["a patch of something else", { "kustomization.yaml": patch("web") }, "unchecked"],
   ]);
 });
 
@@ -292,25 +289,21 @@ describe("a template", () => {
   };
   const edit = (from: string, to: string) => ({ "compose.yaml.j2": [from, to] });
   expectCases(files, [
-    ["a folder of a store", edit("}}/minio:", "}}/objects:"), "services.minio.volumes"],
-    ["the project", edit("name: shop", "name: store"), "name"],
-    ["a condition around Milvus", edit("  milvus:", "{% if db %}\n  milvus:"), "services"],
-    ["a downgrade", edit("v2.6.27", "v2.5.0"), "services.milvus.image"],
-    ["it is deleted", { "compose.yaml.j2": "# milvus has moved\n" }, "deleted-deployment"],
-    ["a patch release", edit("v2.6.27", "v2.6.28"), "named"],
-    ["a memory limit", edit("8g", "9g"), "named"],
-    ["its variable", { "group_vars/all.yml": ["/srv/a", "/srv/b"] }, "named"],
+    ["a folder of a store", edit("}}/minio:", "}}/objects:"), "unchecked"],
+    ["the project", edit("name: shop", "name: store"), "unchecked"],
+    ["a condition around Milvus", edit("  milvus:", "{% if db %}\n  milvus:"), "unchecked"],
+    ["a downgrade", edit("v2.6.27", "v2.5.0"), "unchecked"],
+    ["it is deleted", { "compose.yaml.j2": "# milvus has moved\n" }, "deleted"],
+    ["a patch release", edit("v2.6.27", "v2.6.28"), "unchecked"],
+    ["a memory limit", edit("8g", "9g"), "unchecked"],
+    ["its variable", { "group_vars/all.yml": ["/srv/a", "/srv/b"] }, "unchecked"],
     ["another variable", { "group_vars/all.yml": ["80", "81"] }, "counted"],
-    ["the application", edit("app:1.4", "app:1.5"), "counted"],
-    ["a rotated password", edit("first", "second"), "silent"],
+    ["the application", edit("app:1.4", "app:1.5"), "unchecked"],
+    ["a rotated password", edit("first", "second"), "unchecked"],
   ]);
   expectCases({ "compose.yaml": template }, [
-    [
-      "with the name of a YAML file, it keeps the older code",
-      { "compose.yaml": ["}}/minio:", "}}/objects:"] },
-      "unknown-data",
-    ],
-    ["but the application is no alarm", { "compose.yaml": ["app:1.4", "app:1.5"] }, "silent"],
+    ["with the name of a YAML file", { "compose.yaml": ["}}/minio:", "}}/objects:"] }, "unchecked"],
+    ["the application in such a file", { "compose.yaml": ["app:1.4", "app:1.5"] }, "unchecked"],
   ]);
 });
 
@@ -329,29 +322,29 @@ describe("charts", () => {
     [
       "the condition",
       { "shop/values.yaml": ["search: {enabled: true}", "search: {enabled: false}"] },
-      "search.enabled",
+      "unchecked",
     ],
     [
       "the condition in other values",
       { "shop/values-prod.yaml": "search: {enabled: false}\n" },
-      "search.enabled",
+      "unchecked",
     ],
     [
       "a global storage class",
       { "shop/values.yaml": ["colour: red", "storageClass: slow"] },
-      "global.storageClass",
+      "unchecked",
     ],
     [
       "the name of the Application, which is that of the release",
       { "argo.yaml": ["{name: shop}", "{name: store}"] },
-      "releaseName",
+      "renamed-cluster",
     ],
     [
       "a parameter for Milvus",
       { "argo.yaml": ["app.tag", "milvus.minio.bucketName"] },
-      "milvus.minio.bucketName",
+      "unchecked",
     ],
-    ["a parameter for the application", { "argo.yaml": ["'1'", "'2'"] }, "counted"],
+    ["a parameter for the application", { "argo.yaml": ["'1'", "'2'"] }, "unchecked"],
     [
       "the application",
       {
@@ -394,10 +387,10 @@ spec:
 `,
   };
   expectCases(own, [
-    ["a value that Milvus' template uses", { "values.yaml": ["one", "two"] }, "db.folder"],
-    ["a helper that it includes", { "templates/_helpers.tpl": ["-db", "-milvus"] }, "shop.db"],
-    ["its PVC", { "templates/milvus-claim.yaml": ["-data", "-disk"] }, "metadata.name"],
-    ["its memory", { "values.yaml": ["8Gi", "9Gi"] }, "named"],
+    ["a value that Milvus' template uses", { "values.yaml": ["one", "two"] }, "unchecked"],
+    ["a helper that it includes", { "templates/_helpers.tpl": ["-db", "-milvus"] }, "unchecked"],
+    ["its PVC", { "templates/milvus-claim.yaml": ["-data", "-disk"] }, "unchecked"],
+    ["its memory", { "values.yaml": ["8Gi", "9Gi"] }, "unchecked"],
     [
       "the application",
       {
@@ -406,7 +399,7 @@ spec:
         "templates/app.yaml": ["1}", "2}"],
         "Chart.yaml": ["1.0.0", "1.0.1"],
       },
-      "passes",
+      "unchecked",
     ],
   ]);
 });
@@ -429,8 +422,8 @@ spec:
       "templates/db.yaml": template,
     },
     [
-      ["its template", { "templates/db.yaml": ["-db", "-milvus"] }, "metadata.name"],
-      ["its value", { "values.yaml": ["search", "vectors"] }, "space"],
+      ["its template", { "templates/db.yaml": ["-db", "-milvus"] }, "unchecked"],
+      ["its value", { "values.yaml": ["search", "vectors"] }, "unchecked"],
       ["another value", { "values.yaml": ["1", "2"] }, "counted"],
     ],
   );
@@ -455,16 +448,16 @@ describe("Compose", () => {
         "services:\n  minio: {volumes: ['/srv/a:/data']}\n  app: {image: 'shop/app:1.4'}\n",
     },
     [
-      ["mounted settings", { "etcd.conf": ["/etcd", "/scratch"] }, "data-dir"],
-      ["copied settings", { "image/config.env": ["/data", "/tmp"] }, "MINIO_VOLUMES"],
+      ["mounted settings", { "etcd.conf": ["/etcd", "/scratch"] }, "unchecked"],
+      ["copied settings", { "image/config.env": ["/data", "/tmp"] }, "unchecked"],
       [
         "the Dockerfile",
         { "image/Dockerfile": ["LABEL a=1", "ENV MINIO_VOLUMES=/tmp"] },
-        "ENV.MINIO_VOLUMES",
+        "unchecked",
       ],
-      ["a mounted log level", { "etcd.conf": ["info", "warn"] }, "named"],
+      ["a mounted log level", { "etcd.conf": ["info", "warn"] }, "unchecked"],
       ["a store in a second file", { "compose.prod.yaml": ["/srv/a", "/srv/b"] }, "moved-volume"],
-      ["a script with another project", { "up.sh": "docker compose -p store up\n" }, "named"],
+      ["a script with another project", { "up.sh": "docker compose -p store up\n" }, "unchecked"],
       ["the application in a second file", { "compose.prod.yaml": ["1.4", "1.5"] }, "silent"],
       [
         "a file that is not copied, and data",
@@ -486,14 +479,10 @@ describe("Compose", () => {
     "milvus/compose.yaml": `services:\n  milvus:${rest}networks: {default: {name: shared, external: true}}\n`,
   };
   expectCases(apart, [
-    [
-      "a store in another project",
-      { "stores/compose.yaml": ["./etcd:", "./meta:"] },
-      "services.etcd.volumes",
-    ],
-    ["its variable", { "stores/.env": ["/srv/a", "/srv/b"] }, "DATA"],
-    ["its file is deleted", { "stores/compose.yaml": null }, "services.minio.volumes"],
-    ["a later MinIO", { "stores/compose.yaml": ["2024-12-18", "2025-04-22"] }, "named"],
+    ["a store in another project", { "stores/compose.yaml": ["./etcd:", "./meta:"] }, "unchecked"],
+    ["its variable", { "stores/.env": ["/srv/a", "/srv/b"] }, "unchecked"],
+    ["its file is deleted", { "stores/compose.yaml": null }, "unchecked"],
+    ["a later MinIO", { "stores/compose.yaml": ["2024-12-18", "2025-04-22"] }, "unchecked"],
     [
       "its password and its neighbour",
       {
@@ -502,9 +491,13 @@ describe("Compose", () => {
           .replace(":8", ":9"),
         "stores/.env": ["=1", "=2"],
       },
-      "counted",
+      "unchecked",
     ],
-    ["a namesake on another network", { "other/compose.yaml": ["./etcd:", "./meta:"] }, "counted"],
+    [
+      "a namesake on another network",
+      { "other/compose.yaml": ["./etcd:", "./meta:"] },
+      "unchecked",
+    ],
   ]);
   const unknown = compose
     .replace(/minio\/minio:\S+/, "dxflrs/garage:v1.0.1")
@@ -515,9 +508,9 @@ describe("Compose", () => {
     [
       "the command of a store that no reader knows",
       { "compose.yaml": ["=/data", "=/scratch"] },
-      "services.objects.command",
+      "unchecked",
     ],
-    ["its password", { "compose.yaml": ["first", "second"] }, "passes"],
+    ["its password", { "compose.yaml": ["first", "second"] }, "unchecked"],
   ]);
 });
 
@@ -540,14 +533,14 @@ spec:
       "s/kustomization.yaml": "resources: [minio.yaml, backup.yaml]\n",
     },
     [
-      ["its PVC", { "s/minio.yaml": ["one", "two"] }, "spec.values.persistence.existingClaim"],
+      ["its PVC", { "s/minio.yaml": ["one", "two"] }, "unchecked"],
       [
         "it leaves its kustomization",
         { "s/kustomization.yaml": ["minio.yaml, ", ""] },
-        "resources",
+        "unchecked",
       ],
-      ["its chart", { "s/minio.yaml": ["5.0.0", "5.1.0"] }, "named"],
-      ["its password", { "s/minio.yaml": ["first", "second"] }, "silent"],
+      ["its chart", { "s/minio.yaml": ["5.0.0", "5.1.0"] }, "unchecked"],
+      ["its password", { "s/minio.yaml": ["first", "second"] }, "unchecked"],
       ["a MinIO that Milvus does not connect to", { "s/backup.yaml": ["one", "two"] }, "counted"],
     ],
   );
@@ -571,21 +564,20 @@ spec:
       volumes: [{name: tls, secret: {secretName: internal}}]
 `;
   const edit = (from, to) => ({ "s/minio.yaml": [from, to] });
-  const container = "spec.template.spec.containers";
   const withoutTls = minio
     .replace("https:", "http:")
     .replace("--certs-dir, /certs, ", "")
     .replace(", {name: tls, mountPath: /certs}", "")
     .replace(/volumes: .*/, "volumes: []");
   expectCases({ "milvus.yaml": release("", own), "s/minio.yaml": minio }, [
-    ["TLS is turned off", { "s/minio.yaml": withoutTls }, "named"],
-    ["the program's name", edit("[server", "[minio, server"), "counted"],
-    ["a mirror", edit("image: minio", "image: mirror.example.com/hub/minio"), "named"],
-    ["a password of two lines", edit("word=rest", "other=rest"), "silent"],
-    ["another owner's image", edit("image: minio/", "image: bitnami/"), `${container}.image`],
-    ["fewer drives", edit("0...3", "0...1"), `${container}.args`],
-    ["a folder after a flag", edit("--quiet", "--quiet, /more"), `${container}.args`],
-    ["the mount of its data", edit("h: /data", "h: /mnt"), `${container}.volumeMounts.mountPath`],
+    ["TLS is turned off", { "s/minio.yaml": withoutTls }, "unchecked"],
+    ["the program's name", edit("[server", "[minio, server"), "unchecked"],
+    ["a mirror", edit("image: minio", "image: mirror.example.com/hub/minio"), "unchecked"],
+    ["a password of two lines", edit("word=rest", "other=rest"), "unchecked"],
+    ["another owner's image", edit("image: minio/", "image: bitnami/"), "unchecked"],
+    ["fewer drives", edit("0...3", "0...1"), "unchecked"],
+    ["a folder after a flag", edit("--quiet", "--quiet, /more"), "unchecked"],
+    ["the mount of its data", edit("h: /data", "h: /mnt"), "unchecked"],
   ]);
 });
 
@@ -598,8 +590,8 @@ describe("a Milvus in a format that no reader opens", () => {
     "web.container": "[Container]\nImage=shop/app:1.4\nVolume=/one:/srv\n",
   };
   expectCases(files, [
-    ["a manifest in JSON", { "shop.json": ["one", "two"] }, "named"],
-    ["a unit of Quadlet", { "db.container": ["one", "two"] }, "named"],
+    ["a manifest in JSON", { "shop.json": ["one", "two"] }, "unchecked"],
+    ["a unit of Quadlet", { "db.container": ["one", "two"] }, "unchecked"],
     ["the unit of an application", { "web.container": ["one", "two"] }, "counted"],
   ]);
 });
@@ -608,9 +600,9 @@ describe("the chart in a template", () => {
   const template = release().replace("5.0.19", "4.2.8").replace("10m", "{{ interval }}");
   const edit = (version) => ({ "release.yaml.j2": ["4.2.8", version] });
   expectCases({ "release.yaml.j2": template }, [
-    ["gets a patch release", edit("4.2.20"), "named"],
-    ["gets one with another series of Milvus", edit("4.2.40"), "spec.chart.spec.version"],
-    ["gets a placeholder", edit("{{ version }}"), "spec.chart.spec.version"],
+    ["gets a patch release", edit("4.2.20"), "unchecked"],
+    ["gets one with another series of Milvus", edit("4.2.40"), "unchecked"],
+    ["gets a placeholder", edit("{{ version }}"), "unchecked"],
   ]);
 });
 
@@ -618,8 +610,8 @@ describe("the tag in a template", () => {
   const template = release().replace("v2.6.27", "2.6.0").replace("10m", "{{ interval }}");
   const edit = (tag) => ({ "release.yaml.j2": ["2.6.0", tag] });
   expectCases({ "release.yaml.j2": template }, [
-    ["gets its v", edit("v2.6.0"), "named"],
-    ["gets its v, and another series", edit("v3.0.0"), "spec.values.image.all.tag"],
+    ["gets its v", edit("v2.6.0"), "unchecked"],
+    ["gets its v, and another series", edit("v3.0.0"), "unchecked"],
   ]);
 });
 
@@ -649,14 +641,16 @@ describe("the report", () => {
   const edited = "minio:\n  bucketName: images\n";
   const project = (more = "") => `allow:\n  - {code: unexplained-change, reason: checked${more}}\n`;
 
-  test("has the file, line and key, the class of each file, and no value", async () => {
+  test("has one line for the deployment, the class of each file, and no value", async () => {
     const { text, json, classes } = await diffOf(files, {
       "prod.yaml": edited,
       "values.yaml": `${values}log: {level: warn}\n`,
       "up.sh": [" a ", " b "],
       "app.py": "",
     });
-    expect(text).toContain("`minio.bucketName` in new/prod.yaml.  (new/prod.yaml:2:15)");
+    expect(text.match(/^not checked: .*/gm)).toEqual([
+      expect.stringMatching(/new\/values.yaml: new\/prod.yaml changed, .*; new\/up.sh changed/),
+    ]);
     expect(text + json).not.toMatch(/photos|images/);
     expect(classes).toEqual({
       "app.py": "unrelated",
@@ -680,7 +674,7 @@ describe("the report", () => {
     [
       "the other allow does not",
       { "prod.yaml": comment("data-left-behind") + edited },
-      "minio.bucketName",
+      "unchecked",
     ],
     [
       "it accepts no real loss",
@@ -692,7 +686,7 @@ describe("the report", () => {
     ],
   ]);
   expectCases({ ...files, "prod.yaml": comment("unexplained-change") + files["prod.yaml"] }, [
-    ["a comment is used up", { "prod.yaml": ["photos", "images"] }, "minio.bucketName"],
+    ["a comment is used up", { "prod.yaml": ["photos", "images"] }, "unchecked"],
     [
       "a new reason counts",
       { "prod.yaml": comment("unexplained-change", "again") + edited },
@@ -709,10 +703,10 @@ describe("the report", () => {
     [
       "but not for another",
       { "prod.yaml": edited, ".milvusc.yaml": project(", paths: other.yaml") },
-      "minio.bucketName",
+      "unchecked",
     ],
   ]);
   expectCases({ ...files, ".milvusc.yaml": project() }, [
-    ["there it is used up too", { "prod.yaml": edited }, "minio.bucketName"],
+    ["there it is used up too", { "prod.yaml": edited }, "unchecked"],
   ]);
 });

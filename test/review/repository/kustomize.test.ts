@@ -19,42 +19,42 @@ describe("an overlay", () => {
   };
   const add = (text: string) => ({ [prod]: overlay + text });
   expectCases(files, [
-    ["namespace", { [prod]: ["search", "vectors"] }, "namespace"],
-    ["namePrefix", add("namePrefix: eu-\n"), "namePrefix"],
-    ["a key that nobody knows", add("newThing: 1\n"), "newThing"],
+    ["namespace", { [prod]: ["search", "vectors"] }, "renamed-cluster"],
+    ["namePrefix", add("namePrefix: eu-\n"), "unchecked"],
+    ["a key that nobody knows", add("newThing: 1\n"), "unchecked"],
     [
       "a patch by a regular expression",
       add(patch("name: 'sh.*'", "/spec/mode", "cluster")),
-      "spec.mode",
+      "unchecked",
     ],
-    ["a patch in a file", { "prod/bucket.yaml": ["one", "two"] }, "spec.config.minio.rootPath"],
+    ["a patch in a file", { "prod/bucket.yaml": ["one", "two"] }, "unchecked"],
     [
       "a patch that is no longer used",
       { [prod]: ["  - {path: bucket.yaml, target: {name: shop}}\n", ""] },
-      "spec.config.minio.rootPath",
+      "unchecked",
     ],
     [
       "a patch that deletes Milvus",
       add(
         "  - patch: '{apiVersion: milvus.io/v1beta1, kind: Milvus, metadata: {name: shop}, $patch: delete}'\n",
       ),
-      "$patch",
+      "unchecked",
     ],
-    ["a component", add("components: [../parts/other-bucket]\n"), "spec.config.minio.bucketName"],
+    ["a component", add("components: [../parts/other-bucket]\n"), "unchecked"],
     [
       "a replacement",
       add(
         "replacements: [{source: {name: app}, targets: [{select: {kind: Milvus}, fieldPaths: [metadata.name]}]}]\n",
       ),
-      "replacements.targets.fieldPaths",
+      "unchecked",
     ],
-    ["the base leaves the overlay", { [prod]: ["[../base]", "[]"] }, "resources"],
-    ["Milvus leaves the base", { [base]: ["milvus.yaml, ", ""] }, "resources"],
-    ["the overlay is deleted", { [prod]: null }, "resources"],
+    ["the base leaves the overlay", { [prod]: ["[../base]", "[]"] }, "deleted-deployment"],
+    ["Milvus leaves the base", { [base]: ["milvus.yaml, ", ""] }, "deleted-deployment"],
+    ["the overlay is deleted", { [prod]: null }, "deleted-deployment"],
     [
       "an overlay is put above it",
       { "eu/kustomization.yaml": "resources: [../prod]\nnamespace: eu\n" },
-      "namespace",
+      "unchecked",
     ],
     [
       "the overlay is renamed and edited",
@@ -63,23 +63,23 @@ describe("an overlay", () => {
         "prod/bucket.yaml": null,
         "live/kustomization.yaml": "resources: [../base]\nnamespace: live\n",
       },
-      "namespace",
+      "renamed-cluster",
     ],
     [
       "a memory limit",
       add(patch("kind: Milvus", "/spec/components/resources", "{limits: {memory: 8Gi}}")),
-      "named",
+      "unchecked",
     ],
     [
       "a key of Milvus that names no data",
       add(patch("kind: Milvus", "/spec/config/proxy/maxNameLength", "99")),
-      "named",
+      "unchecked",
     ],
-    ["labels", add("commonLabels: {team: search}\n"), "named"],
+    ["labels", add("commonLabels: {team: search}\n"), "unchecked"],
     [
       "a further overlay",
       { "test/kustomization.yaml": "resources: [../base]\nnamespace: test\n" },
-      "named",
+      "unchecked",
     ],
     [
       "the overlay is renamed",
@@ -89,16 +89,16 @@ describe("an overlay", () => {
         "live/kustomization.yaml": overlay,
         "live/bucket.yaml": files["prod/bucket.yaml"],
       },
-      "counted",
+      "unchecked",
     ],
     ["the tag of the application", { [prod]: ['"1.4"', '"1.5"'] }, "counted"],
-    ["a patch of the application", { [prod]: ["value: 2", "value: 5"] }, "counted"],
+    ["a patch of the application", { [prod]: ["value: 2", "value: 5"] }, "unchecked"],
     [
       "a patch by the application's label",
       add(patch("labelSelector: tier=web", "/spec/paused", "true")),
-      "counted",
+      "unchecked",
     ],
-    ["a component for the application", add("components: [../parts/app]\n"), "counted"],
+    ["a component for the application", add("components: [../parts/app]\n"), "unchecked"],
     [
       "a further resource",
       {
@@ -152,18 +152,22 @@ spec:
 `,
     },
     [
-      ["a generated bucket", { "settings.env": ["photos", "images"] }, "MINIO_BUCKET_NAME"],
-      ["the PVC leaves the list", { "kustomization.yaml": ["claim.yaml, ", ""] }, "resources"],
+      ["a generated bucket", { "settings.env": ["photos", "images"] }, "unchecked"],
+      ["the PVC leaves the list", { "kustomization.yaml": ["claim.yaml, ", ""] }, "unchecked"],
       [
-        "Milvus' image keeps the older code",
+        "Milvus' image",
         { "kustomization.yaml": `${own}images: [{name: milvusdb/milvus, newTag: v2.4.0}]\n` },
-        "unknown-data",
+        "unchecked",
       ],
-      ["a log level", { "settings.env": ["info", "warn"] }, "named"],
-      ["a variable that Milvus does not read", { "settings.env": ["=on", "=off"] }, "passes"],
-      ["a rotated password", { "kustomization.yaml": ["first", "second"] }, "passes"],
-      ["another generator", { "kustomization.yaml": ["dark", "light"] }, "passes"],
-      ["a patch of the application", { "kustomization.yaml": ["value: 2", "value: 5"] }, "passes"],
+      ["a log level", { "settings.env": ["info", "warn"] }, "unchecked"],
+      ["a variable that Milvus does not read", { "settings.env": ["=on", "=off"] }, "unchecked"],
+      ["a rotated password", { "kustomization.yaml": ["first", "second"] }, "unchecked"],
+      ["another generator", { "kustomization.yaml": ["dark", "light"] }, "unchecked"],
+      [
+        "a patch of the application",
+        { "kustomization.yaml": ["value: 2", "value: 5"] },
+        "unchecked",
+      ],
     ],
   );
 });
@@ -202,72 +206,73 @@ spec:
       "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: stores, namespace: other}\ndata: {values.yaml: 'minio: {bucketName: theirs}'}\n",
   };
   expectCases(files, [
-    [
-      "valuesFrom",
-      { "apps/milvus/stores.yaml": ["photos", "images"] },
-      "values.yaml.minio.bucketName",
-    ],
-    [
-      "the ConfigMap is deleted",
-      { "apps/milvus/stores.yaml": null },
-      "values.yaml.minio.bucketName",
-    ],
+    ["valuesFrom", { "apps/milvus/stores.yaml": ["photos", "images"] }, "unchecked"],
+    ["the ConfigMap is deleted", { "apps/milvus/stores.yaml": null }, "unchecked"],
     [
       "a rotated password",
       { "apps/milvus/secret.yaml": [btoa("first"), btoa("second")] },
-      "silent",
+      "unchecked",
     ],
     [
       "values in Base64",
       {
         "apps/milvus/secret.yaml": [btoa("minio: {rootPath: one}"), btoa("minio: {rootPath: two}")],
       },
-      "values.yaml",
+      "unchecked",
     ],
-    ["a substituted variable", { "cluster/apps.yaml": ["ROOT: one", "ROOT: two"] }, "ROOT"],
-    ["a variable from a ConfigMap", { "cluster/variables.yaml": ["fast", "slow"] }, "CLASS"],
+    ["a substituted variable", { "cluster/apps.yaml": ["ROOT: one", "ROOT: two"] }, "unchecked"],
+    ["a variable from a ConfigMap", { "cluster/variables.yaml": ["fast", "slow"] }, "unchecked"],
     [
       "targetNamespace",
       { "cluster/apps.yaml": ["  path", "  targetNamespace: other\n  path"] },
-      "spec.targetNamespace",
+      "renamed-cluster",
     ],
-    ["a path without Milvus", { "cluster/apps.yaml": ["./apps", "./apps/other"] }, "spec.path"],
-    ["the Kustomization is deleted", { "cluster/apps.yaml": null }, "spec.path"],
+    [
+      "a path without Milvus",
+      { "cluster/apps.yaml": ["./apps", "./apps/other"] },
+      "deleted-deployment",
+    ],
+    ["the Kustomization is deleted", { "cluster/apps.yaml": null }, "deleted-deployment"],
     [
       "the release leaves the folder",
       {
         "apps/milvus/release.yaml": null,
         "archive/release.yaml": files["apps/milvus/release.yaml"],
       },
-      "spec.path",
+      "deleted-deployment",
     ],
     [
       "another cluster",
       { "cluster/apps.yaml": ["  path", "  kubeConfig: {secretRef: {name: far}}\n  path"] },
-      "unknown-data",
+      "renamed-cluster",
     ],
-    ["a log level in valuesFrom", { "apps/milvus/stores.yaml": ["info", "warn"] }, "named"],
+    ["a log level in valuesFrom", { "apps/milvus/stores.yaml": ["info", "warn"] }, "unchecked"],
     [
       "a variable of the Ingress",
       { "cluster/variables.yaml": ["a.example", "b.example"] },
-      "named",
+      "unchecked",
+    ],
+    [
+      "a variable of others",
+      { "cluster/variables.yaml": ["OTHER: one", "OTHER: two"] },
+      "unchecked",
     ],
     ...Object.entries({
       "a namesake in another namespace": { "apps/other/stores.yaml": ["theirs", "others"] },
-      "variables of others": {
-        "cluster/apps.yaml": ["red", "blue"],
-        "cluster/variables.yaml": ["OTHER: one", "OTHER: two"],
-      },
       "the interval and the tag of an application": {
         "cluster/apps.yaml": files["cluster/apps.yaml"].replace("10m", "5m").replace("1.4", "1.5"),
       },
     }).map(([title, edits]) => [title, edits, "counted"]),
   ]);
   expectCases({ ...files, "apps/milvus/secret.yaml": encrypted("values.yaml", "abc") }, [
-    ["encrypted values", { "apps/milvus/secret.yaml": encrypted("values.yaml", "xyz") }, "named"],
+    [
+      "encrypted values",
+      { "apps/milvus/secret.yaml": encrypted("values.yaml", "xyz") },
+      "unchecked",
+    ],
   ]);
   expectCases({ ...files, "apps/milvus/secret.yaml": encrypted("key", "abc") }, [
-    ["an encrypted password", { "apps/milvus/secret.yaml": encrypted("key", "xyz") }, "silent"],
+    ["an encrypted password", { "apps/milvus/secret.yaml": encrypted("key", "xyz") }, "unchecked"],
   ]);
   const login = resource.replace(
     "  config:",
@@ -293,15 +298,15 @@ describe("an object that Milvus names", () => {
   };
   const without = "resources: [web.yaml]\n";
   expectCases(files, [
-    ["leaves its kustomization", { "config/kustomization.yaml": without }, "resources"],
-    ["leaves with its folder", { "kustomization.yaml": [", config", ""] }, "resources"],
+    ["leaves its kustomization", { "config/kustomization.yaml": without }, "unchecked"],
+    ["leaves with its folder", { "kustomization.yaml": [", config", ""] }, "unchecked"],
     ["stays while another leaves", { "config/kustomization.yaml": [", web.yaml", ""] }, "counted"],
   ]);
   expectCases({ ...files, "config/kustomization.yaml": without }, [
     [
       "enters a kustomization",
       { "config/kustomization.yaml": files["config/kustomization.yaml"] },
-      "resources",
+      "unchecked",
     ],
   ]);
 });
@@ -314,25 +319,25 @@ describe("the Namespace of a release", () => {
     "space.yaml": namespace,
   };
   expectCases(files, [
-    ["leaves the kustomization", { "kustomization.yaml": [", space.yaml", ""] }, "Namespace"],
-    ["is deleted", { "kustomization.yaml": [", space.yaml", ""], "space.yaml": null }, "Namespace"],
-    ["gets a label", { "space.yaml": ["search}", "search, labels: {a: b}}"] }, "counted"],
+    ["leaves the kustomization", { "kustomization.yaml": [", space.yaml", ""] }, "unchecked"],
+    ["is deleted", { "kustomization.yaml": [", space.yaml", ""], "space.yaml": null }, "unchecked"],
+    ["gets a label", { "space.yaml": ["search}", "search, labels: {a: b}}"] }, "unchecked"],
     [
       "moves to another file",
       { "kustomization.yaml": ["space", "ns"], "space.yaml": null, "ns.yaml": namespace },
-      "counted",
+      "unchecked",
     ],
     [
       "a patch for the retries of all releases",
       {
         "kustomization.yaml": `${files["kustomization.yaml"]}patches:\n${patch("kind: HelmRelease", "/spec/install/remediation/retries", "3")}`,
       },
-      "named",
+      "unchecked",
     ],
     [
       "a remote base for another Milvus",
       { "eu/kustomization.yaml": "resources: [git.example.com/infra//milvus?ref=v2]\n" },
-      "named",
+      "unchecked",
     ],
   ]);
 });
@@ -348,14 +353,10 @@ describe("Argo CD", () => {
   expectCases(
     { ...files, "argo.yaml": `${head("Application")}spec: ${target("search", "apps/milvus")}\n` },
     [
-      ["namespace", { "argo.yaml": ['"search"', '"vectors"'] }, "spec.destination.namespace"],
-      ["path", { "argo.yaml": ["apps/milvus", "apps/web"] }, "spec.source.path"],
-      ["a prefix", { "argo.yaml": ["path:", "kustomize: {namePrefix: eu-}, path:"] }, "namePrefix"],
-      [
-        "a plugin",
-        { "argo.yaml": ["path:", "plugin: {name: any}, path:"] },
-        "spec.source.plugin.name",
-      ],
+      ["namespace", { "argo.yaml": ['"search"', '"vectors"'] }, "renamed-cluster"],
+      ["path", { "argo.yaml": ["apps/milvus", "apps/web"] }, "deleted-deployment"],
+      ["a prefix", { "argo.yaml": ["path:", "kustomize: {namePrefix: eu-}, path:"] }, "unchecked"],
+      ["a plugin", { "argo.yaml": ["path:", "plugin: {name: any}, path:"] }, "unchecked"],
       [
         "the folder moves with its path",
         {
@@ -373,12 +374,12 @@ describe("Argo CD", () => {
     [
       "the element of Milvus",
       { "argo.yaml": ["space: search", "space: vectors"] },
-      "spec.destination.namespace",
+      "renamed-cluster",
     ],
     [
       "that element is removed",
       { "argo.yaml": ["{name: milvus, space: search}, ", ""] },
-      "spec.source.path",
+      "deleted-deployment",
     ],
     [
       "the element of another application",
@@ -395,12 +396,12 @@ describe("Argo CD", () => {
       [
         "the folder that names the namespace",
         { "apps/milvus/milvus.yaml": null, "apps/db/milvus.yaml": resource },
-        "spec.destination.namespace",
+        "renamed-cluster",
       ],
       [
         "the folder is excluded",
         { "argo.yaml": ["apps/*}", "apps/*}, {path: apps/milvus, exclude: true}"] },
-        "spec.source.path",
+        "deleted-deployment",
       ],
       [
         "another folder is excluded",
@@ -426,18 +427,14 @@ describe("Argo CD", () => {
             minio: {mode: standalone, bucketName: "{{bucket}}"}
 `;
   expectCases({ "set.yaml": chart }, [
-    [
-      "a parameter of the values",
-      { "set.yaml": ["photos", "images"] },
-      "spec.source.helm.valuesObject.minio.bucketName",
-    ],
-    ["a renamed tenant", { "set.yaml": ["tenant: shop", "tenant: store"] }, "metadata.name"],
+    ["a parameter of the values", { "set.yaml": ["photos", "images"] }, "unchecked"],
+    ["a renamed tenant", { "set.yaml": ["tenant: shop", "tenant: store"] }, "renamed-cluster"],
     [
       "a further tenant",
       { "set.yaml": ["ann}", "ann}, {tenant: b, bucket: b, memory: 1Gi}"] },
-      "named",
+      "unchecked",
     ],
-    ["a memory limit", { "set.yaml": ["8Gi", "9Gi"] }, "named"],
+    ["a memory limit", { "set.yaml": ["8Gi", "9Gi"] }, "unchecked"],
     ["a parameter that is not used", { "set.yaml": ["ann", "bob"] }, "passes"],
   ]);
 });

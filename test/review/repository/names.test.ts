@@ -1,5 +1,5 @@
-/** The names that a user gives to variables, locals, modules and files change no verdict. */
-import { describe, expect, test } from "vitest";
+/** The names that a user gives to variables, locals, modules and files hide no change from `--fail-on unchecked`. */
+import { expect, test } from "vitest";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { chart, flux, workload } from "./own-chart.ts";
@@ -74,30 +74,15 @@ async function exitOf(texts, [oldName, newName], [from, to]) {
       ),
     );
   const files = Object.fromEntries([...side("old", oldName, from), ...side("new", newName, to)]);
-  return (await milvuscOn(createMemoryHost({ files }), ["diff", "old", "new", "--fail-on", "data"]))
-    .exit;
+  return (
+    await milvuscOn(createMemoryHost({ files }), ["diff", "old", "new", "--fail-on", "unchecked"])
+  ).exit;
 }
 
-describe.each(Object.entries(repositories))("%s", (_, filesFor) => {
-  test.each([
-    ["minio.bucketName", "v2.6.26", "v2.6.27", 1],
-    ["image.all.tag", "v2.6.26", "v2.6.27", 0],
-    ["image.all.tag", "v2.6.27", "v2.6.26", 1],
-    ["standalone.resources.limits.memory", "4Gi", "8Gi", 0],
-  ])("%s: %s becomes %s", async (key, from, to, exit) => {
-    for (const name of names)
-      expect(await exitOf(filesFor(key), [name, name], [from, to]), name).toBe(exit);
-  });
+test.each(Object.entries(repositories))("another bucket in %s", async (_, filesFor) => {
+  for (const name of names)
+    expect(await exitOf(filesFor("minio.bucketName"), [name, name], ["a", "b"]), name).toBe(1);
 });
-
-test.each(["a variable", "tfvars and a local"])(
-  "to rename %s passes, unless the value changes too",
-  async (kind) => {
-    const files = repositories[kind]("minio.bucketName");
-    expect(await exitOf(files, ["team", "service"], ["a", "a"])).toBe(0);
-    expect(await exitOf(files, ["team", "service"], ["a", "b"])).toBe(1);
-  },
-);
 
 test.each(names)("an environment variable %s that a folder uses", async (name) => {
   const text = workload

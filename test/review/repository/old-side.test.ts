@@ -144,7 +144,8 @@ describe("a placeholder", () => {
     expect(await codesOf(["mode: standalone", "mode: standalone, bucketName: b"])).toContain(
       "moved-objects",
     );
-    expect(await codesOf(["CLASS", "OTHER"])).toContain("unknown-data");
+    const renamed = await diffOf({ [path]: text }, { [path]: ["CLASS", "OTHER"] });
+    expect([renamed.exit, renamed.strictExit]).toEqual([0, 1]);
   });
 });
 

@@ -73,11 +73,11 @@ test("a tool runs in a copy of the named files, without the environment, and the
 test("`diff` asks the tool about an edit of an overlay, unless --no-render says no", async () => {
   vi.stubEnv("PATH", searched);
   const diff = (...flags: string[]) =>
-    milvusc("diff", ".", "--against", "main", "--fail-on", "data", ...flags);
+    milvusc("diff", ".", "--against", "main", "--fail-on", "unchecked", ...flags);
   write("prod/kustomization.yaml", "resources: [../base]\nnamePrefix: s3cr3t-\n");
   const without = await diff("--no-render");
   expect(without).toMatch(/^1 /);
-  expect(linesWith("`kustomize`", without)).toMatchSnapshot();
+  expect(linesWith("not checked:", without)).toMatchSnapshot();
   expect(without).not.toContain("s3cr3t");
   expect(recorded()).toBe("");
   // The stand-in prints the same for both sides.

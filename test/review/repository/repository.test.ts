@@ -34,11 +34,11 @@ describe.each([compose, flux, argo, program])("%s", (file) => {
     expect(await diff(file)).toMatch(/^1 .*data at risk.*from "\S*-vectors[^"]*" to /s);
   });
 
-  test("fails if it is deleted", async () => {
+  test("fails if it is deleted, unless it is a Compose file", async () => {
     remove(file);
     const said = await diff();
-    expect(said).toMatch(/^1 .*data at risk/s);
-    expect(said.match(/data at risk:?\n+ +(.*)/)?.[1]).toMatchSnapshot();
+    expect(said).toMatch(file === compose ? /^0 / : /^1 .*data at risk/s);
+    expect(said.match(/data at risk:?\n+ +(.*)/)?.[1] ?? said).toMatchSnapshot();
   });
 
   test("passes if it is moved, unless the bucket is renamed too", async () => {
@@ -122,7 +122,6 @@ describe("a release of Flux or Argo CD", () => {
     [argo, "namespace: documents", "namespace: other"],
     [argo, "    helm:", "    helm:\n      releaseName: other"],
     [argo, "kubernetes.default.svc", "other.example.com"],
-    [flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:"],
   ])("in %s: %j becomes %j", async (file, old, now) => {
     edit(file, old, now);
     const said = await diff(".", "--format", "json");
@@ -135,18 +134,19 @@ describe("a release of Flux or Argo CD", () => {
 
   test("takes its namespace from the kustomization that lists it", async () => {
     write("flux/kustomization.yaml", "namespace: images\nresources: [./milvus.yaml]\n");
-    expect(await diff()).toBe(allUnchanged);
+    expect(await diff()).toMatch(/^0 4 deployments: no change[^\n]*\n$/);
     edit("flux/kustomization.yaml", "images", "other");
     expect(await diff()).toMatch(/^1 .*namespace.* from "images" to "other"/s);
   });
 
-  test("with values from a Secret passes unless the edit may decide where data is", async () => {
+  test("with values from a Secret is checked unless the edit may decide where data is", async () => {
     edit(flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:");
+    expect(await diff()).toMatch(/^0 .*not checked: [^\n]*valuesFrom/s);
     commit();
     edit(flux, "    cluster:", "    log: { level: warn }\n    cluster:");
     expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*: valuesFrom/s);
     edit(flux, "    cluster:", "    externalS3: { bucketName: other }\n    cluster:");
-    expect(await diff()).toMatch(/^1 .*changing externalS3.bucketName/s);
+    expect(await diff()).toMatch(/^0 .*not checked: [^\n]*changing externalS3.bucketName/s);
   });
 
   test("is read together with its files of values", async () => {
@@ -170,7 +170,7 @@ describe("a release of Flux or Argo CD", () => {
     commit();
     edit(flux, "5.0.98", "5.0.99");
     const said = await diff();
-    expect(said).toMatch(/^1 /);
+    expect(said).toMatch(/^0 .*not checked: [^\n]*5\.0\.99/s);
     expect(entriesWith(/5\.0\.98.*5\.0\.99/, said)).toMatchSnapshot();
   });
 
@@ -180,7 +180,7 @@ describe("a release of Flux or Argo CD", () => {
     write("prod/patch.yaml", `${patch}spec:\n  values:\n    minio: { bucketName: one }\n`);
     commit();
     edit("prod/patch.yaml", "one", "two");
-    expect(await diff()).toMatch(/^1 prod\/patch.yaml/);
+    expect(await diff()).toMatch(/^0 .*not checked: prod\/patch.yaml/s);
   });
 
   test("is told from another in the same file, in any order", async () => {
@@ -216,18 +216,19 @@ describe.each([
     "services:\n  m:\n    extends: { file: milvus.yml, service: one }\n",
   ],
 ])("a deployment that cannot be read: %s", (_, file, text) => {
-  test("passes only while it is unchanged", async () => {
+  test("is not checked once it changes", async () => {
     write(file, text);
     expect((await diff()).split("\n")[0]).toMatchSnapshot();
     commit();
     expect(await diff()).toMatchSnapshot();
     expect(await diff(file)).toMatchSnapshot();
     edit(file, "one", "two");
-    expect(await diff(".", "--format", "json")).toMatch(/^1 .*"unknown-data"/s);
-    expect(await diff(file)).toMatch(/^1 /);
-    const [comment] = /# milvusc: allow[^`]+/.exec(await diff());
+    expect(await diff(".", "--format", "json")).toMatch(/^0 .*"unchecked".*"unknown-data"/s);
+    const strict = (path = ".") => diff(path, "--fail-on", "unchecked");
+    expect(await strict(file)).toMatch(/^1 /);
+    const [comment] = /# milvusc: allow[^`]+/.exec(await strict());
     write(file, `${comment}\n${read(file)}`);
-    expect(await diff()).toMatch(/^0 .*`allow`: REASON/s);
+    expect(await strict()).toMatch(/^0 .*`allow`: REASON/s);
   });
 });
 

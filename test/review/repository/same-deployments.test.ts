@@ -87,7 +87,7 @@ describe("a copy of a folder is no input of the original", () => {
   expectCases(inFolder("deploy/full"), [
     ["beside it", inFolder("deploy/small", "5Gi"), "passes"],
     ["below it", inFolder("deploy/full/small", "5Gi"), "passes"],
-    ["a claim without a Milvus is one", { "deploy/more/claim.yaml": claim }, "spec.accessModes"],
+    ["a claim without a Milvus is one", { "deploy/more/claim.yaml": claim }, "unchecked"],
   ]);
   expectCases({ ...inFolder("full"), ...inFolder("small", "5Gi") }, [
     ["when the copy grows", { "small/claim.yaml": ["5Gi", "6Gi"] }, "passes"],

@@ -1,6 +1,8 @@
 /** Small repositories in memory, and what `diff` says about an edit of them. */
 import { expect, test } from "vitest";
+import { deletedFilesNote } from "../../../src/review/changes/kinds/deletions.ts";
 import { titleOfUnchanged } from "../../../src/review/changes/render.ts";
+import { isReferrerName, mayConcernMilvus } from "../../../src/review/check/reach.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 
@@ -27,29 +29,48 @@ export async function diffOf(files: Files, edits: Edits) {
   const host = createMemoryHost({
     files: Object.fromEntries([...below("old", files), ...below("new", applied(files, edits))]),
   });
-  const words = ["diff", "old", "new", "--fail-on", "data"];
-  const { exit, output, errors } = await milvuscOn(host, words);
-  const json = (await milvuscOn(host, [...words, "--format", "json"])).output;
+  const words = ["diff", "old", "new", "--fail-on"];
+  const { exit, output, errors } = await milvuscOn(host, [...words, "data"]);
+  const strict = await milvuscOn(host, [...words, "unchecked", "--format", "json"]);
+  const json = strict.output;
   const report = json === "" ? { differences: [] } : JSON.parse(json);
   const changes = report.differences.flatMap((one) => one.changes);
   const classes = Object.fromEntries(
     (report.files ?? []).map((file) => [file.path.slice(4), file.class]),
   );
-  return { exit, text: output + errors, json, changes, classes };
+  return { exit, strictExit: strict.exit, text: output + errors, json, changes, classes };
+}
+
+/** Whether the hooks would look at this change at all. */
+export function reachesHooks(before: Files, after: Files): boolean {
+  const changed = Object.keys({ ...before, ...after })
+    .filter((id) => before[id] !== after[id])
+    .map((id) => ({ id, text: `${before[id] ?? ""}\n${after[id] ?? ""}` }));
+  const referrers = Object.entries(after)
+    .filter(([id]) => isReferrerName(id.replace(/.*\//, "")))
+    .map(([id, text]) => ({ id, text }));
+  return mayConcernMilvus(changed, referrers);
 }
 
 /**
  * `silent`: one line says that nothing changes. `counted`: one line counts files that were not followed.
- * `named`: it passes, and names an edited file. `passes`: it may say more.
- * Anything else is a key that is not understood, or the code of another finding.
+ * `deleted`: a note says that a deployment has left the files. `passes`: it may say more.
+ * `unchecked`: a line names the deployment as not checked, and only `--fail-on unchecked` fails.
+ * Anything else is the code of a finding that fails `--fail-on data`.
  */
 export type Case = [title: string, edits: Edits, result: string];
 
 export function expectCases(files: Files, cases: Case[]) {
   test.each(cases)("%s", async (_, edits, result) => {
-    const { exit, text, json, changes, classes } = await diffOf(files, edits);
-    const isOk = ["silent", "counted", "named", "passes"].includes(result);
-    expect(exit, text).toBe(isOk ? 0 : 1);
+    const { exit, strictExit, text, json, changes, classes } = await diffOf(files, edits);
+    const hasNews =
+      !["silent", "counted"].includes(result) &&
+      !/^.*(?:nothing changes|not followed).*\n$/.test(text);
+    if (hasNews) expect(reachesHooks(files, applied(files, edits)), "the hooks skip it").toBe(true);
+
+    const isQuiet = ["silent", "counted", "deleted", "passes"].includes(result);
+    const isOk = isQuiet || result === "unchecked";
+    expect([exit, strictExit], text).toEqual([isOk ? 0 : 1, isQuiet ? 0 : 1]);
     const summary = text.replace(/^warning: part of the deployment wasn't checked.*\n/m, "");
     if (result === "silent") expect(summary).toMatch(/^.*nothing changes.*\n$/);
     if (result === "counted") {
@@ -57,16 +78,13 @@ export function expectCases(files: Files, cases: Case[]) {
       expect(summary).toMatch(/^.*\n$/);
       expect(summary).toContain(titleOfUnchanged(JSON.parse(json).files));
     }
-    if (result === "named") {
-      const named = Object.keys(classes).filter((path) => classes[path] === "perhaps-input");
-      expect(text).toContain(named[0]);
+    if (result === "deleted") expect(text).toContain(deletedFilesNote);
+    if (result === "unchecked") {
+      expect(text).toMatch(/^not checked: /m);
       expect(text).not.toContain("nothing changes");
-      expect(Object.values(classes)).toContain("perhaps-input");
     }
     if (isOk) return;
-    const found = changes
-      .filter(({ rank }) => rank === "data")
-      .map(({ code, object }) => (code === "unexplained-change" ? object : code));
+    const found = changes.filter(({ rank }) => rank === "data").map(({ code }) => code);
     expect(found, text).toContain(result);
   });
 }

@@ -10,7 +10,7 @@ describe.each(["\n", "\r\n", " \n"])("with the line end %j", (end) => {
   async function exitOf(body) {
     const text = `resource "helm_release" "db" {\n  chart = "milvus"\n  ${body}\n}\n`;
     const files = { "main.tf": text.replaceAll("\n", end) };
-    return (await diffOf(files, { "main.tf": ["photos", "images"] })).exit;
+    return (await diffOf(files, { "main.tf": ["photos", "images"] })).strictExit;
   }
 
   test.each([
@@ -30,7 +30,7 @@ describe.each(["\n", "\r\n", " \n"])("with the line end %j", (end) => {
     `// serves /*\n  ${bucket}`,
     'values = ["minio: # the store\\n  bucketName: photos"]',
     'values = ["log: {level: info} # quiet\\nminio: {bucketName: photos}"]',
-  ])("another place of the data fails: %j", async (body) => {
+  ])("another place of the data is not checked: %j", async (body) => {
     expect(await exitOf(body)).toBe(1);
   });
 

@@ -41,7 +41,7 @@ export async function verdictOf({ request, doctor }: Session, plan: Plan): Promi
 }
 
 function stopsOutage(limit: Limit): boolean {
-  return limit !== "access" && isAtLeastRank("outage", limit);
+  return limit !== "access" && limit !== "unchecked" && isAtLeastRank("outage", limit);
 }
 
 /** Returns the refusal of `--fail-on`, if the plan's verdict fails. */

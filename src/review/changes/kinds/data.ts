@@ -355,6 +355,7 @@ export function findDecidingVariables(
 export const unknownData = defineChange({
   code: "unknown-data",
   rank: "data",
+  isUnproven: true,
   summary: "milvusc can't tell from the files where the data is",
   why: "milvusc can't rule out that this change leaves data behind.",
   help:

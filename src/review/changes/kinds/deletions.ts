@@ -224,7 +224,7 @@ export const deletionChanges = [
 export const deletedDeployment = defineChange({
   code: "deleted-deployment",
   rank: "data",
-  summary: "the files of a deployment are deleted",
+  summary: "the manifests of a deployment are deleted, or a tool no longer installs it",
   why:
     "Flux and Argo CD will uninstall the deployment, which can delete its PVCs. Without those tools, " +
     "it will keep running with no files to manage it.",
@@ -233,9 +233,13 @@ export const deletedDeployment = defineChange({
     "allow this check, which is named `data-left-behind`, for the deployment's path in .milvusc.yaml.",
   source: "fluxcd.io/flux/components/kustomize/kustomizations (prune)",
   example: {
-    target: "compose",
-    before: "services: { milvus: { image: milvusdb/milvus:v2.6.27 } }",
+    target: "operator",
+    before: "{ apiVersion: milvus.io/v1beta1, kind: Milvus, metadata: { name: a } }",
     after: "# The file is deleted.",
   },
   find: () => [],
 });
+
+/** The `note` of a deployment that is gone from the files, if no tool uninstalls it for that. */
+export const deletedFilesNote =
+  "this deployment is no longer in the files, which doesn't stop it or delete its data";

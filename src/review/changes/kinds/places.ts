@@ -52,6 +52,7 @@ function describeOtherPlace({ before, after }: Comparison, platform: Platform): 
     return {
       ...found,
       message: `milvusc can't tell whether the old and the new files use the same ${listed(unnamed)}`,
+      isUnproven: true,
       why: "If they don't, the new files will start a second, empty cluster.",
       help: `To tell milvusc, run \`milvusc diff OLD NEW ${unnamed.map((name) => `--${name} NAME`).join(" ")}\`.`,
     };
@@ -78,7 +79,7 @@ function isUnnamed(value: Value): boolean {
   return value.parts.some((part) => typeof part !== "string" && part.kind === "place");
 }
 
-const renamedCluster = defineChange({
+export const renamedCluster = defineChange({
   code: "renamed-cluster",
   rank: "data",
   summary: "the cluster's project, namespace, release or target changes",

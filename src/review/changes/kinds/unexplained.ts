@@ -1,16 +1,17 @@
 /**
  * Defines the change for an "unexplained" edit: one in a file that a deployment is made from, whose effect milvusc
- * cannot work out. Such an edit counts as a risk to data until the user accepts it.
+ * cannot work out. `diff` reports such an edit as not checked.
  */
 import type { Span } from "../../../base/text/source.ts";
 import { unexplainedCode } from "../diagnostics.ts";
 import { type Change, defineChange } from "../kind.ts";
-import { partsNamed } from "../subject.ts";
+import { allData, partsNamed } from "../subject.ts";
 
 /** `find` is empty, because this kind is for the edits that no comparison accounts for: see `unexplainedChange`. */
 export const unexplained = defineChange({
   code: unexplainedCode,
   rank: "data",
+  isUnproven: true,
   summary: "a file that a deployment is built from changes, and milvusc can't work out the effect",
   why: "The Milvus deployment is built from this file, so the change may move or delete data.",
   help:
@@ -19,8 +20,8 @@ export const unexplained = defineChange({
   source: "milvusc explain changes",
   example: {
     target: "helm",
-    before: "# The kustomization of an overlay:\n{ resources: [../milvus], namespace: search }",
-    after: "{ resources: [../milvus], namespace: vectors }",
+    before: "# The kustomization of an overlay:\n{ resources: [../milvus] }",
+    after: "{ resources: [../milvus], namePrefix: eu- }",
   },
   find: () => [],
 });
@@ -31,21 +32,14 @@ export interface UnexplainedEdit {
    */
   readonly key: string;
   readonly at: Span;
-  /** A sentence that says what would give an exact answer. */
-  readonly hint?: string | undefined;
 }
 
-export function unexplainedChange({ key, at, hint }: UnexplainedEdit): Change {
-  const { code, rank, why, help, source } = unexplained;
-  return {
-    code,
-    rank,
-    why,
-    source,
-    help: [hint, help].filter(Boolean).join(" "),
-    subjects: partsNamed(key),
-    message: `milvusc can't work out the effect of changing \`${key}\` in ${at.source.name}`,
-    at,
-    causes: [],
-  };
+export function unexplainedChange({ key, at }: UnexplainedEdit): Change {
+  const message = `milvusc can't work out the effect of changing \`${key}\` in ${at.source.name}`;
+  return { ...uncheckedChange(message, at), subjects: partsNamed(key) };
+}
+
+export function uncheckedChange(message: string, at: Span | undefined): Change {
+  const { find, example, summary, ...kind } = unexplained;
+  return { ...kind, subjects: allData, message, at, causes: [] };
 }

@@ -179,6 +179,7 @@ const skippedVersion = defineChange({
 const unknownVersion = defineChange({
   code: "unknown-version",
   rank: "data",
+  isUnproven: true,
   summary: "the Milvus image changes, and the old or the new tag has no version number",
   why:
     "milvusc can't tell the Milvus version of one of these images, so this may be a downgrade, " +

@@ -34,8 +34,8 @@ import {
 } from "../../../view/node.ts";
 import { changeOf } from "../compare.ts";
 import type { Change, FoundChange } from "../kind.ts";
-import { unknownData } from "../kinds/data.ts";
 import { unprotectedClaims } from "../kinds/deletions.ts";
+import { renamedCluster } from "../kinds/places.ts";
 import { replacedObjects } from "../kinds/releases.ts";
 import { about, quoteObject } from "../sentences.ts";
 import { allData } from "../subject.ts";
@@ -135,7 +135,7 @@ function changeOfServer(before: ToolObject, after: ToolObject): readonly Change[
     at: field && spanOfNode(field),
     causes: [],
   };
-  return [changeOf(unknownData, found)];
+  return [changeOf(renamedCluster, found)];
 }
 
 /** A setting that lets the tool delete something. `settingOf` returns undefined if the setting is not in effect. */

@@ -17,7 +17,7 @@ export interface FieldRule {
    * - `compared`: other code works out the effect, and reports it.
    * - `harmless`: nothing is reported.
    * - `warning`: the edit passes, and `reason` is shown.
-   * - `unexplained`: the effect is unknown, so the edit counts as a risk to data, like that of an unlisted field.
+   * - `unexplained`: the effect is unknown, so the edit is reported as not checked, like that of an unlisted field.
    */
   readonly verdict: "compared" | "harmless" | "warning" | "unexplained";
   readonly reason: string;

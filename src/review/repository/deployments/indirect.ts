@@ -8,7 +8,8 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import type { FoundDeployment } from "../../../view/find/found.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { deploymentsAmong, snapshotsOf } from "../../changes/files/found.ts";
-import { type ComparedDeployment, withInputs } from "../edits/deployments.ts";
+import { withInputs } from "../edits/deployments.ts";
+import type { ComparedDeployment } from "../edits/edits.ts";
 import { withTemplatedDeployments } from "../edits/templates.ts";
 import { folderWith } from "../files/folders.ts";
 import { Tree } from "../files/tree.ts";
@@ -96,8 +97,6 @@ function newDeployments(files: Files, found: FoundDeployment): readonly Differen
 function rootsOf(deployments: readonly ComparedDeployment[], tool: Root["tool"]): readonly Root[] {
   const roots = deployments
     .flatMap(({ sides }) => sides[1].inputs)
-    // The first link has a name if the input is about a store or another file.
-    .filter(({ links }) => !links?.[0]?.from)
     .flatMap((input) => input.roots ?? [])
     .filter((root) => root.tool === tool);
   return uniqueBy(roots, (root) => JSON.stringify(root));

@@ -12,12 +12,13 @@ import type { EditedDeployment } from "./deployments.ts";
 import type { OldAndNewFileTrees } from "./edits.ts";
 import { mainFileOf } from "./settled.ts";
 
-/** Adds the reason of an `allow` from the edited file, the deployment's files or program, or the project file. */
+/** Adds the reason of an `allow` from the edited `files`, the deployment's files or program, or the project file. */
 export function withAcceptance(
   session: Session,
   [old, now]: OldAndNewFileTrees,
   deployment: EditedDeployment,
   change: Change,
+  files: readonly string[] = [],
 ): Change {
   const { before, after } = deployment.difference;
   if (guardOf(change) === undefined) return change;
@@ -32,7 +33,9 @@ export function withAcceptance(
     allowCodeOf(change),
     ...(isUnreadYaml && change.rank === "data" ? ["data-left-behind"] : []),
   ];
-  const ids = [...new Set([mainFileOf(deployment), ...parts, ...(edited ? [edited] : [])])];
+  const ids = [
+    ...new Set([mainFileOf(deployment), ...parts, ...(edited ? [edited] : []), ...files]),
+  ];
   const [earlier = [], later = []] = [old, now].map((tree) =>
     ids
       .flatMap((id) => allowsInText(tree.source(tree.pathOf(id))))
@@ -45,7 +48,7 @@ export function withAcceptance(
     isUsedUp: earlier.some((one) => one.reason === reason),
   }));
   const own = before && after ? acceptanceOf(change, before, after) : undefined;
-  const program = after?.resolved?.origins.placeOf([]).source.name;
+  const program = (after ?? before)?.resolved?.origins.placeOf([]).source.name;
   const [oldPaths = [], newPaths = []] = [old, now].map((tree) => [
     ...ids.map((id) => tree.nameOf(tree.pathOf(id))),
     ...(program ? [program] : []),

@@ -1,8 +1,7 @@
 /**
  * Runs the last steps of `diff`, after the deployments' own files have been compared. It finds each deployment's inputs
- * (such as overlays and values files) and their edits, and runs Kustomize or Helm to see the effect of those.
- * Then it gives each changed file a class that says how well its effect on Milvus is known: `unrelated`, `compared`,
- * `not-followed`, `perhaps-input` or `not-understood` (see classes.ts).
+ * (such as overlays and values files) and their edits, and runs Kustomize or Helm to see the effect of those. An edit
+ * that no render explains is reported as not checked. Finally, each changed file gets a class (see classes.ts).
  */
 
 import type { Difference } from "../../changes/difference.ts";
@@ -13,6 +12,7 @@ import { classesOf } from "./classes.ts";
 import { withEdits, withInputs } from "./deployments.ts";
 import type { OldAndNewFileTrees } from "./edits.ts";
 import { findingsOf } from "./findings.ts";
+import { withMentions } from "./mentions.ts";
 import { renderAll } from "./rendering.ts";
 import { withoutFalseAlarms } from "./settled.ts";
 import { withTemplatedDeployments } from "./templates.ts";
@@ -33,14 +33,15 @@ export async function judgeChangedFiles(
   // Deployments in Jinja, Terraform or the repository's own charts cannot be evaluated, so they were not compared.
   const deployments = folders ? withTemplatedDeployments(trees, compared, folders) : compared;
   const edited = await Promise.all(
-    (await withEdits(trees, deployments, folders?.[1])).map((deployment) =>
+    (await withEdits(trees, deployments)).map((deployment) =>
       withAddedComponents(session, deployment),
     ),
   );
   const renders = await renderAll(session, trees, edited);
-  const reported = await withoutFalseAlarms(session, trees, edited, renders);
+  const reported = withoutFalseAlarms(trees, edited, renders);
+  const mentioning = withMentions(trees, reported, edited, folders?.[1]);
   return {
-    differences: findingsOf(session, trees, reported, renders),
-    files: classesOf(trees, edited, renders, reported),
+    differences: findingsOf(session, trees, mentioning, renders),
+    files: classesOf(trees, edited, renders, mentioning),
   };
 }

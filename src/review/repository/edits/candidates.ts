@@ -8,8 +8,7 @@ import { isProjectFile } from "../../lint/diagnostics.ts";
 import { isToolFile } from "../files/walk.ts";
 import { chartAround } from "../inputs/neighbourhood.ts";
 import { hostOfAddress } from "../inputs/subject.ts";
-import type { ComparedDeployment } from "./deployments.ts";
-import type { OldAndNewFileTrees } from "./edits.ts";
+import type { ComparedDeployment, OldAndNewFileTrees } from "./edits.ts";
 
 /** The names of files that deployment tools read, whether or not they deploy Milvus. */
 const deploymentFiles = [

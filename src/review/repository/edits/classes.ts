@@ -4,8 +4,8 @@
  * - `unrelated`: the change does not concern a deployment of Milvus.
  * - `compared`: the effect of the change is known.
  * - `not-followed`: the file can be an input of a deployment, but its effect on Milvus was not established.
- * - `perhaps-input`: the file may affect a deployment, but no risk to data was found.
- * - `not-understood`: the file affects a deployment in a way that may move its data.
+ * - `perhaps-input`: the file mentions a deployment, and was not checked.
+ * - `not-understood`: a deployment uses the file, and its change was not checked.
  *
  * A file's id is its path from the top of the repository.
  */
@@ -19,17 +19,10 @@ import { leavesOfFile } from "../inputs/input.ts";
 import { inputTest, mayDeploy } from "./candidates.ts";
 import type { EditedDeployment } from "./deployments.ts";
 import type { DeploymentSide, OldAndNewFileTrees } from "./edits.ts";
-import { mentionTest } from "./mentions.ts";
 import type { Renders } from "./rendering.ts";
 import { changedFilesOf, hasUnknownData } from "./settled.ts";
 
 type Classed = readonly [id: string, found: FileClass];
-
-const classByWeight = {
-  silent: "unrelated",
-  harmless: "perhaps-input",
-  unknown: "not-understood",
-} as const;
 
 /** Classifies all changed files. `all` also has the overlays and patches that are left out of `reported`. */
 export function classesOf(
@@ -46,7 +39,6 @@ export function classesOf(
   ])
     if (fileClasses.indexOf(found) >= fileClasses.indexOf(classes.get(id) ?? "unrelated"))
       classes.set(id, found);
-  const isMentioned = mentionTest(trees, all);
   const mayBeInput = inputTest(trees, all);
   const inputs = new Set(all.flatMap(({ sides }) => sides.flatMap(inputFilesOf)));
   const hasFailed = all.some((one) => renders.failuresOf(one).length > 0);
@@ -61,7 +53,6 @@ export function classesOf(
     if (id.endsWith(".mvs")) return "compared";
     if (inputs.has(id))
       return hasSameValues(trees, id) && !hasFailed ? "unrelated" : "not-followed";
-    if (isMentioned(id)) return "perhaps-input";
     return hasFailed || mayBeInput(id) ? "not-followed" : "unrelated";
   };
   const reportOf = ({ id, state, kind }: ChangedFile, found: FileClass): ReportedFile => {
@@ -102,7 +93,7 @@ function hasSameValues(trees: OldAndNewFileTrees, id: string): boolean {
 }
 
 function inputFilesOf({ subjects: [subject], inputs }: DeploymentSide): readonly string[] {
-  return subject ? inputs.flatMap(({ files }) => files.map((path) => subject.tree.idOf(path))) : [];
+  return subject ? inputs.map(({ file }) => subject.tree.idOf(file)) : [];
 }
 
 function classesByEdits(deployment: EditedDeployment, renders: Renders): readonly Classed[] {
@@ -116,10 +107,7 @@ function classesByEdits(deployment: EditedDeployment, renders: Renders): readonl
     ...as("compared", isOnBothSides ? [] : sides.flatMap(inputFilesOf)),
     ...as("compared", [...sides.flatMap(outputsOf), ...changedFilesOf(deployment), ...compared]),
     ...edits.map(
-      (edit): Classed => [
-        edit.file,
-        renders.isRendered(edit) ? "compared" : classByWeight[edit.weight],
-      ],
+      (edit): Classed => [edit.file, renders.isRendered(edit) ? "compared" : "not-understood"],
     ),
   ];
 }
@@ -129,13 +117,14 @@ function classesByFindings(
   [, now]: OldAndNewFileTrees,
   deployment: EditedDeployment,
 ): readonly Classed[] {
-  const { difference, sides } = deployment;
+  const { difference, sides, mentions = [] } = deployment;
   const fields = difference.changes.flatMap(({ code, at }) =>
     code === unexplainedCode && at ? now.idOf(now.fileOf(at)) : [],
   );
   const isUnread = hasUnknownData(difference) && sides.some(({ subjects }) => !subjects[0]?.view);
-  return [...fields, ...(isUnread ? changedFilesOf(deployment) : [])].map((id) => [
-    id,
-    "not-understood",
-  ]);
+  const unread = [...fields, ...(isUnread ? changedFilesOf(deployment) : [])];
+  return [
+    ...unread.map((id): Classed => [id, "not-understood"]),
+    ...mentions.map((id): Classed => [id, "perhaps-input"]),
+  ];
 }

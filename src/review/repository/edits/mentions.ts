@@ -1,156 +1,130 @@
 /**
- * Guesses whether a changed script or configuration file affects a deployment that does not refer to it. The sign is
- * that the file mentions Milvus, or a file, service or variable of the deployment, as a Makefile with
+ * Finds the changed scripts and settings that mention a deployment which doesn't refer to them, as a Makefile with
  * `helm upgrade -f milvus/values.yaml` does. A file's id is its path from the top of the repository.
  */
 
-import { isSame } from "../../../base/fields.ts";
 import { hasNameOfMilvus } from "../../../view/find/signs.ts";
-import { changedLeaves, type Leaf, leavesIn } from "../../../view/leaves.ts";
-import { keyWeight } from "../../changes/harmless.ts";
+import { changedLeaves, type Leaf } from "../../../view/leaves.ts";
 import type { Tree } from "../files/tree.ts";
-import { leavesOfFile } from "../inputs/input.ts";
+import { dockerfileName, scriptOrSettings } from "../files/walk.ts";
+import { leavesOfFile, textOfFile, wordsIn } from "../inputs/input.ts";
 import { isKustomizationFile } from "../inputs/neighbourhood.ts";
-import { namesMilvus } from "../inputs/templates.ts";
-import { variablesIn } from "../inputs/variables.ts";
-import type { ComparedDeployment } from "./deployments.ts";
-import type { DeploymentSide, OldAndNewFileTrees } from "./edits.ts";
+import { namesMilvus, variablesIn } from "../inputs/templates.ts";
+import { mayDeploy } from "./candidates.ts";
+import { type EditedDeployment, sideWithInputs } from "./deployments.ts";
+import type { OldAndNewFileTrees } from "./edits.ts";
 
-/** The names of scripts and files of settings. Any other file is source code, a note or data. */
-const scriptOrSettings = [
-  /\.(?:sh|bash|zsh|ps1|bat|cmd|mk|just|groovy)$/,
-  /\.(?:ya?ml|json|toml|ini|conf|cfg|properties|env|envrc|tf|tfvars|hcl|service|j2|gotmpl|template)$/,
-  // These extensions belong to Podman's Quadlet, NixOS and Azure.
-  /\.(?:container|pod|volume|kube|nix|bicep)$/,
-  /(?:^|\/)(?:\.env[^/]*|[^/.]+)$/,
-];
 /** The names of examples, lock files and settings of development tools, which no deployment reads. */
 const neverDeployed =
   /example|sample|(?:^|\/)(?:\.milvusc\.|\.pre-commit|renovate|dependabot|mkdocs|[^/]*[-.]lock\.|[A-Z]+$)/;
 const mostCharacters = 200_000;
 
-/** The names by which a script can mention the deployments of a repository. */
-interface DeploymentNames {
-  /** Ids of files and of their folders. */
-  readonly files: ReadonlySet<string>;
-  /** The names of Compose services, by the id of their file's folder. */
-  readonly services: ReadonlyMap<string, readonly string[]>;
-  readonly variables: ReadonlySet<string>;
+interface ChangedScript {
+  readonly id: string;
+  /** The old and the new text. */
+  readonly text: string;
+  /** The changed values of both sides. */
+  readonly edited: readonly Leaf[];
 }
 
-/** Returns a function that tells whether a changed file mentions one of the deployments. */
-export function mentionTest(
+/**
+ * Returns `reported` with the files that mention each deployment. In the searched `folder`, a file that installs a
+ * Milvus of its own becomes a further deployment. The files of `all` deployments are accounted for already.
+ */
+export function withMentions(
   trees: OldAndNewFileTrees,
-  deployments: readonly ComparedDeployment[],
-): (id: string) => boolean {
-  let names: DeploymentNames | undefined;
-  return (id) => {
-    if (
-      !scriptOrSettings.some((name) => name.test(id)) ||
-      neverDeployed.test(id.replace(/.*\//, ""))
-    )
-      return false;
-    const texts = trees.map((tree) => tree.source(tree.pathOf(id))?.text ?? "");
-    if (isKustomizationFile(trees[1], id)) return hasRemoteBaseChanged(texts);
-    // Kubernetes objects need no guess, because the search for inputs has followed their references.
-    const isFollowed = /\.ya?ml$/.test(id) && texts.some((text) => /^kind:/m.test(text));
-    if (isFollowed || texts.some(({ length }) => length > mostCharacters)) return false;
-    names ??= namesOf(deployments);
-    return isMentioned(trees, id, texts.join("\n"), names);
-  };
-}
+  reported: readonly EditedDeployment[],
+  all: readonly EditedDeployment[],
+  folder: string | undefined,
+): readonly EditedDeployment[] {
+  const [, now] = trees;
+  const known = new Set(all.flatMap(listKnownFiles));
+  const scripts = [...now.changed.values()]
+    .filter(({ id, kind }) => !known.has(id) && !kind)
+    .flatMap(({ id }) => readScript(trees, id) ?? []);
+  if (scripts.length === 0) return reported;
 
-/** Tells whether a kustomization's remote base for Milvus has changed, such as `github.com/a/b//milvus?ref=v2`. */
-function hasRemoteBaseChanged(texts: readonly string[]): boolean {
-  const [before, after] = texts.map((text) =>
-    text
-      .split(/[\s"',[\]]+/)
-      .filter(
-        (word) => /\/\/|\?ref=/.test(word) && hasNameOfMilvus(word.replace(/.*\/\/(?=.)/, "")),
-      ),
-  );
-  return !isSame(before, after);
-}
-
-function namesOf(deployments: readonly ComparedDeployment[]): DeploymentNames {
-  const sides = deployments.flatMap(({ sides }) => sides);
-  const services = new Map<string, readonly string[]>();
-  for (const { tree, main, view, format } of sides.flatMap(({ subjects }) => subjects)) {
-    if (view === undefined || format !== "compose") continue;
-    const folder = tree.idOf(tree.paths.dirname(main));
-    services.set(folder, [
-      ...(services.get(folder) ?? []),
-      ...view.workloads.map(({ name }) => name),
-    ]);
-  }
-  const ofCompose = services.size > 0 ? ["COMPOSE_PROJECT_NAME", "COMPOSE_FILE"] : [];
-  const variables = new Set([...sides.flatMap(variablesOf), ...ofCompose]);
-  return { files: new Set(sides.flatMap(filesOf).filter(Boolean)), services, variables };
-}
-
-/** Lists the paths that a command may name: the deployment's files, and its folders of manifests or overlays. */
-function filesOf({ subjects, inputs }: DeploymentSide): readonly string[] {
-  const overlays = inputs.flatMap(({ roots = [] }) => roots.map(({ folder }) => folder));
-  return subjects.flatMap(({ tree, main, format, emitted = [] }) => {
-    const folders = format === "compose" || format === "template" ? [] : [tree.paths.dirname(main)];
-    return [main, ...emitted, ...overlays, ...folders].map((path) => tree.idOf(path));
+  const mentioned = reported.map((deployment) => {
+    const isOnBothSides = deployment.sides.every(({ subjects }) => subjects.length > 0);
+    const own = isOnBothSides ? scripts.filter((script) => mentions(now, script, deployment)) : [];
+    return { ...deployment, mentions: own.map(({ id }) => id) };
   });
+  const others = scripts.filter(
+    (script) =>
+      folder !== undefined &&
+      now.isFile(now.pathOf(script.id)) &&
+      now.isWithin(now.pathOf(script.id), now.absolute(folder)) &&
+      !mentioned.some(({ mentions }) => mentions.includes(script.id)) &&
+      isAboutMilvus(trees, script),
+  );
+  return [...mentioned, ...others.map(({ id }) => asDeployment(now, id))];
 }
 
-/** The variables that the deployment uses in keys that may say where data is. */
-function variablesOf({ subjects, inputs }: DeploymentSide): readonly string[] {
-  const written = subjects.flatMap(({ nodes }) => nodes.flatMap((node) => leavesIn(node)));
-  return [...written, ...inputs.flatMap(({ entries }) => entries)]
-    .filter(({ path, value }) => /[{$]/.test(value) && keyWeight(path) === "unknown")
-    .flatMap(({ value }) => {
-      // A lower-case word inside `{{ }}` is mostly a keyword or a function, unless it comes first.
-      const names = variablesIn(value).filter(
-        (name) => /[_.A-Z]/.test(name) || value.includes(`{{ ${name} `),
-      );
-      return [...names, ...(value.match(/(?<=\$)[A-Z]\w+/g) ?? [])].map((name) =>
-        name.replace(/-.*/, ""),
-      );
-    });
+function listKnownFiles({ sides }: EditedDeployment): readonly string[] {
+  return sides.flatMap(({ subjects, inputs }) =>
+    subjects.flatMap(({ tree, main, read, parts = [], emitted = [] }) =>
+      [main, ...read, ...parts, ...emitted, ...inputs.map(({ file }) => file)].flatMap(
+        (path) => tree.changed.get(path)?.id ?? [],
+      ),
+    ),
+  );
 }
 
-function isMentioned(
-  trees: OldAndNewFileTrees,
-  id: string,
-  text: string,
-  names: DeploymentNames,
-): boolean {
-  const words = new Set(text.split(/[^\w-]+/));
-  const services = names.services.get(id.replace(/\/?[^/]*$/, "")) ?? [];
-  const isNamed =
-    namesFile(trees[1], id, text, names) ||
-    /\bhelm\b.*\b(?:install|upgrade)\b[\s\S]{0,300}?\bmilvus(?![\w-])/.test(text) ||
-    namesMilvus(text);
-  const mayMention =
-    isNamed ||
-    /milvus|compose/i.test(text + id) ||
-    [...names.variables, ...services].some((name) => words.has(name.replace(/\..*/, "")));
-  if (!mayMention) return false;
+function readScript(trees: OldAndNewFileTrees, id: string): ChangedScript | undefined {
+  const isScript = scriptOrSettings.some((name) => name.test(id));
+  if (!isScript || neverDeployed.test(id.replace(/.*\//, ""))) return undefined;
+
+  const texts = trees.map((tree) => textOfFile(tree, tree.pathOf(id)));
+  if (texts.some(({ length }) => length > mostCharacters)) return undefined;
   const [before = [], after = []] = trees.map((tree) => leavesOfFile(tree, tree.pathOf(id)));
   const edited = changedLeaves(before, after)
     .flatMap((change) => [change.before ?? [], change.after ?? []].flat())
-    .filter(({ path }) => keyWeight(path) !== "silent" && path.at(-1) !== "uses");
-  // In a file such as package.json, most edits are versions, so the edited value itself must have the mention.
-  if (id.endsWith(".json") && !namesMilvus(text))
-    return edited.some(
-      (leaf) => namesFile(trees[1], id, leaf.value, names) || setsVariable(leaf, names),
-    );
-  if (/^services:/m.test(text))
-    return edited.some(
-      ({ path: [section, name = ""] }) =>
-        services.length > 0 &&
-        (section === "services"
-          ? services.includes(name)
-          : /^(?:name|volumes|include)$/.test(section ?? "")),
-    );
-  return edited.some((leaf) => isNamed || setsVariable(leaf, names) || isAboutMilvus(leaf, names));
+    .filter(({ path }) => path.at(-1) !== "uses");
+  return edited.length === 0 ? undefined : { id, text: texts.join("\n"), edited };
 }
 
-function namesFile(tree: Tree, id: string, text: string, { files }: DeploymentNames): boolean {
+function mentions(
+  now: Tree,
+  { id, text, edited }: ChangedScript,
+  { sides }: EditedDeployment,
+): boolean {
+  // The search for inputs has followed the references of Kubernetes objects.
+  if (/^kind:/m.test(text) || isKustomizationFile(now, id)) return false;
+
+  const subjects = sides.flatMap((side) => side.subjects);
+  const paths = subjects.flatMap(({ tree, main, format, emitted = [] }) => {
+    const isAlone = format === "compose" || (format === "template" && !main.endsWith("Chart.yaml"));
+    const folders = isAlone ? [] : [tree.paths.dirname(main)];
+    return [main, ...emitted, ...folders].map((path) => tree.idOf(path));
+  });
+  const overlays = sides[1].routes.flatMap(({ root }) => (root ? now.idOf(root.folder) : []));
+  const variables = wordsIn(
+    subjects.flatMap(({ tree, main, format }) =>
+      // Helm and Terraform take their variables from files that are inputs.
+      format === "template" && /(?:\.tf|Chart\.yaml)$/.test(main)
+        ? []
+        : variablesIn(textOfFile(tree, main)).map((name) => name.replace(/[-.].*/, "")),
+    ),
+  );
+  const isCompose = subjects.some(({ format }) => format === "compose");
+  const changesProject = ({ path, value }: Leaf) =>
+    /COMPOSE_(?:PROJECT_NAME|FILE)|\bdocker[ -]compose\b.* (?:-p|--project-\w+|--env-file|-v|--volumes)\b/.test(
+      `${path.join(" ")} ${value}`,
+    );
+
+  // In a file such as package.json, most edits are versions, so the edited value itself must have the mention.
+  const naming = id.endsWith(".json") ? edited.map(({ value }) => value).join("\n") : text;
+  return (
+    namesFile(now, id, naming, [...paths, ...overlays].filter(Boolean)) ||
+    edited.some(({ path }) => path.length === 1 && variables.has(path[0] ?? "")) ||
+    edited.some(
+      ({ path }) => /^[A-Z_]+$/.test(path.at(-1) ?? "") && variables.has(path.at(-1) ?? ""),
+    ) ||
+    (isCompose && edited.some(changesProject))
+  );
+}
+
+function namesFile(tree: Tree, id: string, text: string, files: readonly string[]): boolean {
   const folder = tree.paths.dirname(tree.pathOf(id));
   return text.split(/[^\w./-]+/).some((word) => {
     if (!/[./]/.test(word) || !/\w/.test(word) || word.length > 300) return false;
@@ -160,29 +134,40 @@ function namesFile(tree: Tree, id: string, text: string, { files }: DeploymentNa
       path.includes("/") &&
       (one.endsWith(`/${path}`) || (one.includes("/") && path.endsWith(`/${one}`)));
     return (
-      files.has(tree.idOf(tree.paths.resolve(folder, path))) ||
-      files.has(path.replace(/^\.\//, "")) ||
-      [...files].some(isBelow)
+      files.includes(tree.idOf(tree.paths.resolve(folder, path))) ||
+      files.includes(path.replace(/^\.\//, "")) ||
+      files.some(isBelow)
     );
   });
 }
 
-function setsVariable({ path, value }: Leaf, { variables }: DeploymentNames): boolean {
-  const key = `.${path.join(".")}.`;
-  return [...variables].some((name) => key.includes(`.${name}.`) || value.includes(`${name}=`));
+/** Whether a file that no deployment uses installs Milvus, or is a deployment file that is named after Milvus. */
+function isAboutMilvus(trees: OldAndNewFileTrees, { id, text, edited }: ChangedScript): boolean {
+  // Such as `github.com/a/b//milvus?ref=v2`.
+  const isRemoteBase = ({ value }: Leaf) =>
+    /\/\/|\?ref=/.test(value) && hasNameOfMilvus(value.replace(/.*\/\/(?=.)/, ""));
+  if (isKustomizationFile(trees[1], id)) return edited.some(isRemoteBase);
+
+  // The search for deployments has already read YAML files and Dockerfiles.
+  const isSearched = /\.ya?ml$/.test(id) || dockerfileName.test(id);
+  return (
+    (!isSearched && namesMilvus(text)) ||
+    /\bhelm\b.*\b(?:install|upgrade)\b[\s\S]{0,300}?\bmilvus(?![\w-])/.test(text) ||
+    (hasNameOfMilvus(id.replace(/.*\//, "")) && mayDeploy(trees, id))
+  );
 }
 
-function isAboutMilvus({ path, value }: Leaf, { services }: DeploymentNames): boolean {
-  const line = `${path.join(" ")} ${value}`;
-  if (
-    services.size > 0 &&
-    /\bdocker[ -]compose\b.* (?:-p|--project-\w+|--env-file|-v|--volumes)\b/.test(line)
-  )
-    return true;
-  if (/\b(?:docker|podman|kubectl|helm)\b.*milvus/.test(line)) return true;
-  // The address and the collections of a client say nothing about where the data is.
-  return (
-    /milvus/i.test(path.join(".")) &&
-    /bucket|dir|path|volume|storage|namespace|release|version|tag|chart/i.test(path.at(-1) ?? "")
-  );
+function asDeployment(now: Tree, id: string): EditedDeployment {
+  const findings = { changes: [], warnings: [] };
+  const difference = {
+    cluster: now.nameOf(now.pathOf(id)),
+    target: "template",
+    before: undefined,
+    after: undefined,
+    rank: "nothing",
+    diagnostics: [],
+    ...findings,
+  } as const;
+  const sides = [sideWithInputs([]), sideWithInputs([])] as const;
+  return { difference, sides, edits: [], roots: [], compared: [], mentions: [id], ...findings };
 }

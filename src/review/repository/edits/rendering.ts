@@ -6,10 +6,10 @@
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { spanOf } from "../../../base/text/source.ts";
+import type { Leaf } from "../../../view/leaves.ts";
 import { templateMarks } from "../../../view/outline.ts";
 import type { Difference } from "../../changes/difference.ts";
-import { type Change, isAtLeastRank, type Rank } from "../../changes/kind.ts";
-import type { InputEntry } from "../inputs/input.ts";
+import { type Change, isAtLeastRank, isProvenLoss, type Rank } from "../../changes/kind.ts";
 import type { DiffPlan, Rendered, RenderRoot } from "../session.ts";
 import type { EditedDeployment } from "./deployments.ts";
 import type { InputEdit, OldAndNewFileTrees } from "./edits.ts";
@@ -22,8 +22,8 @@ export interface Renders {
   /** Whether all roots of the edit have been rendered. */
   isRendered(edit: InputEdit): boolean;
   differencesOf(edit: InputEdit): readonly Difference[];
-  /** Returns a sentence that says which tool could have shown the edit's effect, and why it has not. */
-  hintFor(edit: InputEdit): string | undefined;
+  /** Returns a clause that says why the edit's roots haven't shown its effect. */
+  obstacleOf(edit: InputEdit): string | undefined;
   /** Returns the outages and risks to data that only the renders of unforeseen roots have shown. */
   unforeseenChangesOf(deployment: EditedDeployment): readonly Change[];
   /** Returns the restarts that Helm's output shows for values under a parent chart. Undefined without a render. */
@@ -44,7 +44,7 @@ export async function renderAll(
   deployments: readonly EditedDeployment[],
 ): Promise<Renders> {
   const results = new Map<string, Rendered>();
-  const edits = deployments.flatMap((one) => one.edits).filter(({ weight }) => weight !== "silent");
+  const edits = deployments.flatMap((one) => one.edits);
   const editedRoots = edits.flatMap(({ roots }) => roots);
   for (const root of editedRoots)
     if (!results.has(keyOf(root))) results.set(keyOf(root), await renderIfComplete(render, root));
@@ -52,7 +52,7 @@ export async function renderAll(
   const onlyIfLoading = trees.flatMap(({ changed }) => [...changed.keys()]);
   // If data is at risk already, a render can find nothing worse.
   for (const root of deployments.flatMap(({ roots, difference }) =>
-    difference.rank === "data" ? [] : roots,
+    difference.changes.some(isProvenLoss) ? [] : roots,
   ))
     if (onlyIfLoading.length > 0 && !results.has(keyOf(root)))
       results.set(keyOf(root), await renderIfComplete(render, { ...root, onlyIfLoading }));
@@ -65,7 +65,9 @@ export async function renderAll(
   const isReported = (root: RenderRoot, rank: Rank): boolean =>
     deployments.some(
       ({ roots, difference }) =>
-        isAtLeastRank(difference.rank, rank) && roots.some((own) => keyOf(own) === keyOf(root)),
+        difference.changes.some(
+          (change) => !change.isUnproven && isAtLeastRank(change.rank, rank),
+        ) && roots.some((own) => keyOf(own) === keyOf(root)),
     );
   return {
     isRendered: (edit) =>
@@ -77,13 +79,7 @@ export async function renderAll(
         .filter((root) => foreseen.has(keyOf(root)))
         .map(resultOf)
         .flatMap((one) => ("differences" in one ? one.differences : [])),
-    hintFor(edit) {
-      const why = obstacleOf(edit);
-      return (
-        why &&
-        `Rendering the files with \`${edit.roots[0]?.tool}\` would show the exact effect, but ${why}.`
-      );
-    },
+    obstacleOf,
     unforeseenChangesOf: ({ roots }) =>
       roots
         .filter((root) => !foreseen.has(keyOf(root)))
@@ -143,7 +139,7 @@ function listOwnRoots({ roots, sides: [, now] }: EditedDeployment): readonly Ren
 async function renderIfComplete(render: DiffPlan["render"], root: RenderRoot): Promise<Rendered> {
   const missing = root.missingInput ?? root.oldArguments?.missingInput;
   if (missing !== undefined)
-    return { unavailable: `milvusc can't pass it the input from ${missing}` };
+    return { unavailable: `milvusc can't give ${root.tool} the input from ${missing}` };
   return (await render?.(root)) ?? { unavailable: "rendering is turned off" };
 }
 
@@ -156,28 +152,29 @@ function obstacleIn(result: Rendered): string | undefined {
  * install command is in no file (`isAssumed`): a flag such as `--set` may turn on the part that uses the value.
  */
 function whyRenderProvesNothing(
-  { roots, entries, weight }: InputEdit,
+  { roots, leaves }: InputEdit,
   results: readonly Rendered[],
 ): string | undefined {
-  const before = entries?.before;
-  if (weight !== "unknown" || !before || !roots.some(({ isAssumed }) => isAssumed))
-    return undefined;
+  if (!roots.some(({ isAssumed }) => isAssumed)) return undefined;
+
   // The old value may also stand elsewhere in the output, so a new one must show too.
-  const versions = entries.after ? [before, entries.after] : [before];
-  const isShown = results.some(
-    (one) =>
-      "outputs" in one &&
-      versions.every((entry, side) => appearsIn(one.outputs[side] ?? "", entry)),
+  const isShown = leaves.every(
+    ({ before, after }) =>
+      before === undefined ||
+      results.some(
+        (one) =>
+          "outputs" in one &&
+          [before, after].every((leaf, side) => !leaf || appearsIn(one.outputs[side] ?? "", leaf)),
+      ),
   );
   return isShown
     ? undefined
-    : "the change has no effect with the values in the repository, though a command-line flag may activate it";
+    : "a part of the change has no effect with the repository's values, though a flag of `helm` may activate it";
 }
 
-/** Tells whether Helm has printed the entry. A condition or a Boolean leaves no text, and counts as printed. */
-function appearsIn(output: string, { at, path, id, value }: InputEntry): boolean {
-  // The id of a template's condition ends in " if".
-  if (id.endsWith(" if") || /^(?:true|false)$/.test(value)) return true;
+/** Tells whether Helm has printed the value. A condition or a Boolean leaves no text, and counts as printed. */
+function appearsIn(output: string, { at, path, value }: Leaf): boolean {
+  if (/^(?:true|false)$/.test(value)) return true;
   const [template] =
     /\btemplates\/(?:.*\/)?[^_/][^/]*$/.exec(at.source.name.replaceAll("\\", "/")) ?? [];
   // Helm starts each object with a comment that names its template.

@@ -1,6 +1,6 @@
 /**
  * Adds to `diff` the deployments that milvusc cannot evaluate: templates such as Jinja's, Terraform, and the
- * repository's own charts. They are judged only by the keys that were edited. A `Subject` is the old or the new version
+ * repository's own charts. Only a render can compare them. A `Subject` is the old or the new version
  * of a deployment, and the index 0 or 1 selects the old or the new side.
  */
 
@@ -12,8 +12,8 @@ import { chartInputs } from "../inputs/charts.ts";
 import { templatesIn } from "../inputs/inputs.ts";
 import { chartAround, chartOfTemplate } from "../inputs/neighbourhood.ts";
 import { type Subject, templateSubject } from "../inputs/subject.ts";
-import { type ComparedDeployment, sideWithInputs } from "./deployments.ts";
-import type { DeploymentSide, OldAndNewFileTrees } from "./edits.ts";
+import { sideWithInputs } from "./deployments.ts";
+import type { ComparedDeployment, DeploymentSide, OldAndNewFileTrees } from "./edits.ts";
 
 const notice = defineNotices({
   "unevaluated-template": {
@@ -54,12 +54,11 @@ function mergeSubjects(tree: Tree, main: string, parts: readonly Subject[]): Sub
   return {
     ...templateSubject(tree, main),
     parts: parts.map((part) => part.main),
-    references: parts.flatMap(({ references }) => references),
   };
 }
 
 const filesOfChart = oncePerFile((tree, chart) =>
-  chartInputs(templateSubject(tree, chart)).inputs.flatMap(({ files }) => files),
+  chartInputs(templateSubject(tree, chart)).inputs.map(({ file }) => file),
 );
 
 /** Returns the Chart.yaml of the surrounding chart, if that chart's inputs include the subject's main file. */
@@ -117,7 +116,7 @@ function templateDeployments(
     ];
     const coversTemplate = ({ subjects, inputs }: DeploymentSide) =>
       subjects.some(({ read }) => read.has(path)) ||
-      inputs.some(({ files, entries }) => files[0] === path && entries.length > 0);
+      inputs.some(({ file, leaves }) => file === path && leaves.length > 0);
     return all.has(id) && !others.some(coversTemplate);
   };
   const ids = [...new Set([...now.keys(), ...old.keys()])].filter(

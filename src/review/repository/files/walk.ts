@@ -195,3 +195,12 @@ const toolFiles = [
 export function isToolFile(id: string): boolean {
   return toolFiles.some((name) => name.test(id));
 }
+
+/** The names of scripts and files of settings. Any other file is source code, a note or data. */
+export const scriptOrSettings = [
+  /\.(?:sh|bash|zsh|ps1|bat|cmd|mk|just|groovy)$/,
+  /\.(?:ya?ml|json|toml|ini|conf|cfg|properties|env|envrc|tf|tfvars|hcl|service|j2|gotmpl|template)$/,
+  // These extensions belong to Podman's Quadlet, NixOS and Azure.
+  /\.(?:container|pod|volume|kube|nix|bicep)$/,
+  /(?:^|\/)(?:\.env[^/]*|[^/.]+)$/,
+];

@@ -7,6 +7,8 @@ import type { Leaf } from "../../../view/leaves.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import { applicationsOf } from "./generators.ts";
+import { type Environment, releasesOfHelmfile } from "./helmfile.ts";
+import { fromTop } from "./input.ts";
 import { isKustomizationFile, kustomizationIn } from "./neighbourhood.ts";
 
 export interface Controller {
@@ -19,12 +21,15 @@ export interface Controller {
   readonly body: YamlNode;
   /** The map that names the folder, and says how to render it. */
   readonly source: YamlNode;
-  readonly key: string;
   readonly path: YamlNode;
   /** Whether the controller also deploys the files of subfolders. */
   readonly isRecursive: boolean;
   /** The values of an ApplicationSet's generators that cannot be evaluated from files, such as `clusters`. */
   readonly open: readonly Leaf[];
+  /** For helmfile, each environment has its own controller. */
+  readonly environment?: Environment;
+  /** Set if a helmfile's release has template actions that couldn't be evaluated. */
+  readonly isUnfilled?: boolean;
 }
 
 /** The controllers that deploy a manifest, a kustomization, or the chart of a Chart.yaml. */
@@ -71,33 +76,27 @@ const endingsIn = once(({ text }: SourceFile): readonly string[] => {
     });
 });
 
-/** Resolves a path from the top of a repository. That top may be any folder above `file`, and the outermost wins. */
-export function fromTop(tree: Tree, file: string, path: string): string | undefined {
-  return tree
-    .foldersAbove(file)
-    .map((folder) => tree.paths.join(folder, path).replace(/[\\/]$/, ""))
-    .findLast((one) => tree.isFolder(one) || tree.isFile(one));
-}
-
 export function folderOf(tree: Tree, { file, path, object }: Controller): string | undefined {
   const text = textAt(path) ?? "";
   return object ? fromTop(tree, file, text) : tree.beside(file, text);
 }
 
-const controllersIn = oncePerFile((tree, file) =>
-  tree.documents(file).flatMap((node) => ofDocument(tree, file, node)),
-);
+const controllersIn = oncePerFile((tree, file) => [
+  ...tree.documents(file).flatMap((node) => (isToolObject(node) ? ofObject(tree, file, node) : [])),
+  ...ofHelmfile(tree, file),
+]);
 
-function ofDocument(tree: Tree, file: string, node: YamlNode): readonly Controller[] {
-  const plain = { file, isRecursive: false, open: [] };
-  if (!isToolObject(node))
-    return itemsAt(node, "releases").flatMap((body) => {
-      const path = get(body, "chart");
-      const id = `release ${textAt(body, "namespace")}/${textAt(body, "name")}`;
-      return path
-        ? { ...plain, id, object: undefined, body, source: body, key: "chart", path }
-        : [];
-    });
+function ofHelmfile(tree: Tree, file: string): readonly Controller[] {
+  return releasesOfHelmfile(tree, file).flatMap((release) => {
+    const { body, environment } = release;
+    const path = get(body, "chart");
+    const id = `release ${textAt(body, "namespace")}/${textAt(body, "name")} in ${environment.name}`;
+    const plain = { file, isRecursive: false, open: [], object: undefined };
+    return path ? { ...plain, ...release, id, source: body, path } : [];
+  });
+}
+
+function ofObject(tree: Tree, file: string, node: YamlNode): readonly Controller[] {
   const kind = textAt(node, "kind");
   const idOf = (body: YamlNode) => `${kind} ${tree.idOf(file)} ${textAt(body, "metadata", "name")}`;
   if (!kind?.startsWith("Application")) {
@@ -105,9 +104,8 @@ function ofDocument(tree: Tree, file: string, node: YamlNode): readonly Controll
     // The name of a chart in a repository is no folder, even if a folder has that name.
     if (textAt(source, "chart", "spec", "sourceRef", "kind") === "HelmRepository") return [];
     const path = get(source, "path") ?? get(source, "chart", "spec", "chart");
-    const key = kind === "HelmRelease" ? "spec.chart.spec.chart" : "spec.path";
-    const own = { ...plain, id: idOf(node), object: { node }, body: node, isRecursive: true };
-    return source && path ? [{ ...own, source, key, path }] : [];
+    const own = { file, open: [], id: idOf(node), object: { node }, body: node, isRecursive: true };
+    return source && path ? [{ ...own, source, path }] : [];
   }
   const generated =
     kind === "Application" ? [{ application: node, open: [] }] : applicationsOf(tree, node);
@@ -117,7 +115,7 @@ function ofDocument(tree: Tree, file: string, node: YamlNode): readonly Controll
       const [path, object] = [get(source, "path"), { node, source: written[index] }];
       const isRecursive = flagAt(source, "directory", "recurse") ?? false;
       const own = { file, id: idOf(body), object, body, isRecursive, open };
-      return path ? { ...own, source, key: "spec.source.path", path } : [];
+      return path ? { ...own, source, path } : [];
     }),
   );
 }

@@ -13,7 +13,7 @@ import {
 import { templateMarks } from "../../../view/outline.ts";
 import type { Tree } from "../files/tree.ts";
 import { leavesOfFile, patternOf } from "./input.ts";
-import { variablesIn } from "./variables.ts";
+import { variablesIn } from "./templates.ts";
 
 export interface Generated {
   /** The template with its parameters filled in. A filled value has the source position of its parameter. */

@@ -1,42 +1,23 @@
 /**
- * Defines inputs: what a deployment refers to, or what refers to it, such as a values file or an overlay. An input is
- * split into entries, each a single value (a leaf) with a weight that says how much its edit matters: `silent` is not
- * reported, `harmless` leaves the data where it is, and `unknown` may move it. `diff` compares the entries of the old
- * and the new side. A value that is no entry of any input does not concern the deployment.
+ * Defines inputs and routes. An input is the part of a file that a deployment depends on, such as a patch or a values
+ * file. milvusc only notices that an input has changed. To learn the effect, it has to run Helm or Kustomize.
  */
 
-import type { Span } from "../../../base/text/source.ts";
+import { type Span, spanOf } from "../../../base/text/source.ts";
 import type { ToolObject } from "../../../view/kubernetes/tool-object.ts";
 import { type Leaf, leavesIn } from "../../../view/leaves.ts";
-import { entriesAt, mapNode, textAt, type YamlNode } from "../../../view/node.ts";
-import { keyWeight, minWeight, type Weight } from "../../changes/harmless.ts";
+import { entriesAt, mapNode, type YamlNode } from "../../../view/node.ts";
 import type { Tree } from "../files/tree.ts";
 import type { RenderArguments } from "../session.ts";
-import { withConditions } from "./variables.ts";
-
-export interface InputEntry extends Leaf {
-  readonly weight: Weight;
-  /** If the entry defines a variable, this is the key that gets its value. */
-  readonly usedByKey?: readonly string[];
-  /** When the deployment's own comparison covers the entry: always, or only if it reads the entry as Helm values. */
-  readonly coverage?: "always" | "as values" | undefined;
-  /** Set if the entry is applied after Helm or Kustomize has run, as a patch of Flux is. */
-  readonly isUnrendered?: boolean;
-}
 
 export interface Input {
-  /** Pairs the old input with the new one. It is the same on both sides, unless something is renamed. */
-  readonly id: string;
-  /** The files whose effect on the deployment the entries describe. */
-  readonly files: readonly string[];
-  readonly entries: readonly InputEntry[];
-  /** The overlays or charts to render to learn the exact effect of an edit. */
+  readonly file: string;
+  /** The values of the file that concern the deployment. */
+  readonly leaves: readonly Leaf[];
+  /** The overlays or charts whose output shows the effect of a change. */
   readonly roots?: readonly Root[] | undefined;
-  /** Set for one of several installations from the same files. Adding one takes no data from the others. */
-  readonly isInstance?: boolean;
-  /** For an installation through overlays and Applications: what deploys what, from the deployment outwards. */
-  readonly links?: readonly Link[];
-  readonly controllers?: readonly ToolObject[];
+  /** Set for Helm values, which a reader may have compared already. */
+  readonly isValues?: boolean;
 }
 
 export interface Root extends RenderArguments {
@@ -44,60 +25,75 @@ export interface Root extends RenderArguments {
   readonly folder: string;
 }
 
-/** Marks the input's roots as impossible to render exactly, because the tool cannot be given `missingInput`. */
-export function lacking<T extends Input>(missingInput: string, input: T): T {
-  return { ...input, roots: input.roots?.map((root) => ({ ...root, missingInput })) };
+/** One installation of a deployment, such as staging or production. */
+export interface Route {
+  /** What deploys what, from the inside out, such as a base, its overlay and an Application. */
+  readonly links: readonly Link[];
+  readonly controllers: readonly ToolObject[];
+  readonly root?: Root | undefined;
+  /** The namespace and the release name, if the files spell them out. */
+  readonly namespace?: WrittenName | undefined;
+  readonly release?: WrittenName | undefined;
+  /** Set if the route ends at an object of Flux that nothing applies. */
+  readonly isDormant?: boolean;
 }
 
 export interface Link {
   /** The id of the kustomization or object that deploys the previous link. */
   readonly from: string;
-  readonly key: string;
   readonly at: Span;
 }
 
-/** Returns the weight of the value at a key path, or undefined if the value does not concern the deployment. */
-export type Weigh = (path: readonly string[]) => Weight | undefined;
-
-/** Recognizes a value that SOPS has encrypted. Its text can change although the plain value is the same. */
-export function isEncrypted({ value }: Leaf): boolean {
-  return value.startsWith("ENC[");
+export interface WrittenName {
+  readonly text: string;
+  /** Missing if the name is in the deployment's own files, whose comparison reports a change. */
+  readonly at?: Span | undefined;
 }
 
-export function entriesOf(leaves: readonly Leaf[], weigh: Weigh = keyWeight): InputEntry[] {
-  return leaves.flatMap(withConditions).flatMap((leaf) => {
-    const weight = leaf.path[0] === "sops" ? undefined : weigh(leaf.path);
-    if (weight === undefined) return [];
-    return { ...leaf, weight: isEncrypted(leaf) ? minWeight(weight, "harmless") : weight };
-  });
+export interface InputsAndRoutes {
+  readonly inputs: readonly Input[];
+  readonly routes: readonly Route[];
 }
 
-export function entryAt(
-  path: readonly string[],
-  value: string,
-  at: Span,
-  weight: Weight,
-): InputEntry {
-  return { path, id: path.join("/"), value, at, weight };
-}
-
-/** Prefixes the ids, so that the entries do not pair with those of another group that has the same keys. */
-export function inGroup(prefix: string, entries: readonly InputEntry[]): readonly InputEntry[] {
-  return entries.map((entry) => ({ ...entry, id: `${prefix} ${entry.id}` }));
-}
-
-export function asValues(entries: readonly InputEntry[]): readonly InputEntry[] {
-  return entries.map((entry) => ({ ...entry, coverage: "as values" }));
+export function mergeInputs(all: readonly InputsAndRoutes[]): InputsAndRoutes {
+  return {
+    inputs: all.flatMap(({ inputs }) => inputs),
+    routes: all.flatMap(({ routes }) => routes),
+  };
 }
 
 export function leavesOfFile(tree: Tree, path: string): readonly Leaf[] {
   return tree.documents(path).flatMap((document) => leavesIn(document));
 }
 
-/** Makes an input from all values of a configuration file. */
-export function fileInput(tree: Tree, path: string, weigh?: Weigh): Input {
-  const entries = entriesOf(leavesOfFile(tree, path), weigh);
-  return { id: tree.idOf(path), files: [path], entries: asValues(entries) };
+/** Makes an input of a whole file. One that isn't text, such as a chart's archive, differs on the two sides. */
+export function fileInput(tree: Tree, file: string): Input {
+  if (tree.isFile(file) && tree.source(file) === undefined)
+    return textInput(tree, file, tree.isOld ? "old" : "new");
+  return { file, leaves: leavesOfFile(tree, file) };
+}
+
+export function valuesInput(tree: Tree, file: string): Input {
+  return { ...fileInput(tree, file), isValues: true };
+}
+
+/** Makes an input with a single value. */
+export function textInput(tree: Tree, file: string, value: string): Input {
+  const at = spanOf({ name: tree.nameOf(file), text: "" }, 0, 0);
+  return { file, leaves: [{ path: [], id: "", value, at }] };
+}
+
+/** Makes an input of the top-level keys of a file that occur among `words`, such as the variables of a template. */
+export function usedKeysInput(tree: Tree, file: string, words: ReadonlySet<string>): Input {
+  return { file, leaves: leavesOfFile(tree, file).filter(({ path }) => words.has(path[0] ?? "")) };
+}
+
+export function wordsIn(texts: readonly string[]): ReadonlySet<string> {
+  return new Set(texts.flatMap((text) => text.split(/[^\w-]+/)));
+}
+
+export function textOfFile(tree: Tree, path: string): string {
+  return tree.source(path)?.text ?? "";
 }
 
 export function withoutKeys(node: YamlNode, keys: RegExp): YamlNode {
@@ -111,18 +107,6 @@ export function withoutKeys(node: YamlNode, keys: RegExp): YamlNode {
 /** Matches a whole key, in any case. `words` are patterns, separated by spaces. */
 export function anyOf(words: string): RegExp {
   return new RegExp(`^(?:${words.split(/\s+/).join("|")})$`, "i");
-}
-
-const kindsWithoutData =
-  anyOf(`Service Ingress \\w*Route NetworkPolicy PodDisruptionBudget HorizontalPodAutoscaler \\w+Monitor
-  PrometheusRule ServiceAccount \\w*Role \\w*RoleBinding`);
-
-/** Weighs the keys of a Kubernetes object. Kinds such as Service hold no data, so their keys are mostly harmless. */
-export function weighObject(object: YamlNode, runsMilvus = false): Weigh {
-  if (runsMilvus && /^(?:Deployment|StatefulSet)$/.test(textAt(object, "kind") ?? ""))
-    return (path) => keyWeight(["milvus", ...path]);
-  const hasNoData = kindsWithoutData.test(textAt(object, "kind") ?? "");
-  return (path) => (hasNoData && path.at(-1) !== "externalName" ? "harmless" : keyWeight(path));
 }
 
 /** Turns a path into a pattern, in which `*`, `**` and placeholders such as `{{ env }}` are wildcards. */
@@ -148,4 +132,22 @@ export function filesNamed(tree: Tree, from: string, text: string): readonly str
   if (!/\.(?:ya?ml|json|gotmpl|tftpl|tpl|env)$/.test(path)) return [];
   const pattern = patternOf(tree.idOf(path));
   return [...tree.changed].filter(([, { id }]) => pattern.test(id)).map(([one]) => one);
+}
+
+/** Resolves a path from the top of a repository. That top may be any folder above `file`, and the outermost wins. */
+export function fromTop(tree: Tree, file: string, path: string): string | undefined {
+  return tree
+    .foldersAbove(file)
+    .map((folder) => tree.paths.join(folder, path).replace(/[\\/]$/, ""))
+    .findLast((one) => tree.isFolder(one) || tree.isFile(one));
+}
+
+/** Lists the files whose paths are among `leaves`. Argo CD's `$values/a.yaml` starts at the top of the repository. */
+export function namedFiles(tree: Tree, file: string, leaves: readonly Leaf[]): readonly string[] {
+  const paths = leaves.flatMap(({ value }) => {
+    const [, fromRepository] = /^\$[\w-]+\/(.+)/.exec(value) ?? [];
+    if (fromRepository !== undefined) return fromTop(tree, file, fromRepository) ?? [];
+    return filesNamed(tree, file, value);
+  });
+  return [...new Set(paths)].filter((path) => path !== file && !tree.isFolder(path));
 }

@@ -9,7 +9,6 @@ import type { Subject } from "./subject.ts";
 export interface Listing {
   /** The path of the kustomization that has the item. */
   readonly file: string;
-  readonly key: string;
   readonly item: YamlNode;
 }
 
@@ -37,19 +36,10 @@ export function chartOfTemplate(tree: Tree, path: string): string | undefined {
   return chart && tree.isWithin(path, tree.beside(chart, "templates")) ? chart : undefined;
 }
 
-/** The kustomizations, and all files that they list, at any depth. */
-export function filesListedBy(tree: Tree, kustomizations: readonly string[]): readonly string[] {
-  const found = new Set(kustomizations);
-  for (const file of found)
-    if (isKustomizationFile(tree, file))
-      for (const listing of listingsIn(tree, file)) found.add(listedBy(tree, listing));
-  return [...found];
-}
-
 function listingsIn(tree: Tree, file: string): readonly Listing[] {
   const [kustomization] = tree.documents(file);
   return ["resources", "bases", "components"].flatMap((key) =>
-    itemsAt(kustomization, key).map((item) => ({ file, key, item })),
+    itemsAt(kustomization, key).map((item) => ({ file, item })),
   );
 }
 
@@ -103,14 +93,4 @@ export function isNearby(subject: Subject, file: string, namespace: string | und
   const own = ownNamespacesOf(subject);
   const theirs = namespacesOf(subject.tree, file, namespace);
   return own.length === 0 || theirs.length === 0 || theirs.some((name) => own.includes(name));
-}
-
-export function mayBeIn(
-  tree: Tree,
-  file: string,
-  written: string | undefined,
-  namespace: string,
-): boolean {
-  const names = namespacesOf(tree, file, written);
-  return names.length === 0 || names.includes(namespace);
 }

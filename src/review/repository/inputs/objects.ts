@@ -1,61 +1,201 @@
-/** Makes inputs (see input.ts) of the ConfigMaps, Secrets and other objects to which a deployment refers. */
+/** Makes inputs (see input.ts) of what a deployment names in other files: ConfigMaps, PVCs, data stores and the like. */
 
-import { isGenerated } from "../../../view/find/signs.ts";
-import { dataOf } from "../../../view/kubernetes/manifests.ts";
-import { isObject, titleOf } from "../../../view/kubernetes/objects.ts";
-import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { deploysMilvus } from "../../../view/find/signs.ts";
+import { isObject } from "../../../view/kubernetes/objects.ts";
+import { leavesIn } from "../../../view/leaves.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
-import {
-  configurationKeyOf,
-  keyWeight,
-  maxWeight,
-  minWeight,
-  type Weight,
-} from "../../changes/harmless.ts";
+import { currentText } from "../../../view/value.ts";
 import type { Tree } from "../files/tree.ts";
 import { isOfCopy } from "./copies.ts";
-import {
-  asValues,
-  entriesOf,
-  type Input,
-  type InputEntry,
-  inGroup,
-  isEncrypted,
-  leavesOfFile,
-  type Weigh,
-} from "./input.ts";
-import { isNearby } from "./neighbourhood.ts";
-import type { ObjectReference } from "./references.ts";
-import type { Subject } from "./subject.ts";
+import { fileInput, type Input, namedFiles, textInput, textOfFile, valuesInput } from "./input.ts";
+import { kustomizationInputs } from "./kustomize.ts";
+import { filesLeadingTo, isNearby, listingsOf, ownNamespacesOf } from "./neighbourhood.ts";
+import { dialledNeighbours, hostOfAddress, type Subject } from "./subject.ts";
 
-/** Returns an input for each changed file that defines one of the referenced objects. */
-export function objectInputs(
+/** The kinds that hold settings or data, or that select a chart. */
+const namedKinds =
+  /^(?:ConfigMap|\w*Secret|PersistentVolume(?:Claim)?|Namespace|(?:Helm|OCI)Repository|HelmChart)$/;
+
+/** `sourceNames` are the names of further objects, from which a controller takes values or variables. */
+export function objectInputs(subject: Subject, sourceNames: readonly string[]): readonly Input[] {
+  const { tree, nodes, view, format, read, emitted } = subject;
+  if (format === "compose" || tree.changed.size === 0) return [];
+
+  const written = [...nodes, ...(view?.target === "helm" ? [view.root] : [])]
+    .flatMap((node) => leavesIn(node))
+    .filter(({ path }) => /secret|configmap|claim|volume|ref|from|CM$/i.test(path.join(".")));
+  const names = [...written.map(({ value }) => value), ...sourceNames];
+  const isNamed = (object: YamlNode): boolean => {
+    const kind = textAt(object, "kind") ?? "";
+    const wanted = kind === "Namespace" ? ownNamespacesOf(subject) : names;
+    // The reader of a HelmRelease merges the ConfigMaps of the same file.
+    if (view && kind === "ConfigMap" && tree.fileOf(object.at) === subject.main) return false;
+    return namedKinds.test(kind) && wanted.includes(createdNameOf(object) ?? "");
+  };
+
+  const all = new Set([...names, ...ownNamespacesOf(subject)]);
+  const defining = tree.landmarks.objects
+    .filter((file) => file.names.split(" ").some((name) => name !== "" && all.has(name)))
+    .map(({ name }) => tree.absolute(name));
+  const sources = changedYaml(tree).filter((path) =>
+    /Repository|HelmChart/.test(textOfFile(tree, path)),
+  );
+  const isCompared = (file: string) => view !== undefined && format !== "helm" && read.has(file);
+  const objects = [...new Set([...defining, ...sources])]
+    .filter((file) => !emitted?.includes(file) && !isCompared(file))
+    .flatMap((file) => inputsOfObjects(subject, file, objectsOfFile(tree, file).filter(isNamed)));
+
+  const generators = tree.landmarks.kustomizations
+    .filter(({ text }) => text.includes("Generator") && names.some((name) => text.includes(name)))
+    .map(({ name }) => tree.absolute(name))
+    .filter((file) => !filesLeadingTo(tree, subject.main).has(file))
+    .filter((file) => isNearby(subject, file, undefined) && generates(tree, file, names));
+  return [...objects, ...generators.flatMap((file) => kustomizationInputs(subject, file))];
+}
+
+function generates(tree: Tree, kustomization: string, names: readonly string[]): boolean {
+  return ["configMapGenerator", "secretGenerator"]
+    .flatMap((key) => itemsAt(tree.documents(kustomization)[0], key))
+    .some((generator) => names.includes(textAt(generator, "name") ?? ""));
+}
+
+function changedYaml(tree: Tree): readonly string[] {
+  return [...tree.changed.keys()].filter((path) => /\.ya?ml$/.test(path));
+}
+
+function inputsOfObjects(
   subject: Subject,
-  references: readonly ObjectReference[],
+  file: string,
+  objects: readonly YamlNode[],
+  isAnywhere = false,
 ): readonly Input[] {
-  const { tree } = subject;
-  const names = [...new Set(references.map(({ name }) => name))];
-  if (names.length === 0) return [];
-  const files = [...tree.changed.keys()].filter((path) => /\.(?:ya?ml|json)$/.test(path));
-  return files.flatMap((path) => {
-    const text = tree.source(path)?.text ?? "";
-    if (subject.emitted?.includes(path) || !names.some((name) => text.includes(name))) return [];
-    const entries = objectsOfFile(tree, path).flatMap((object) => {
-      const name = createdNameOf(object);
-      const own = references.filter((one) => one.name === name);
-      if (own.length === 0 || !isNearby(subject, path, textAt(object, "metadata", "namespace")))
-        return [];
-      if (isOfCopy(subject, path, object)) return [];
-      return inGroup(name ?? "", entriesOfObject(subject, object, own));
-    });
-    // The deployment's own manifests have already been compared, except for their encrypted values.
-    const isRead =
-      subject.read.has(path) && subject.view !== undefined && subject.format !== "helm";
-    const open = isRead ? entries.filter(isEncrypted) : entries;
-    return open.length === 0
-      ? []
-      : { id: `objects ${tree.idOf(path)}`, files: [path], entries: open };
-  });
+  const own = objects
+    .filter((object) => !isOfCopy(subject, file, object))
+    .filter(
+      (object) =>
+        isAnywhere ||
+        /^(?:Namespace|\w+Repository|HelmChart)$/.test(textAt(object, "kind") ?? "") ||
+        isNearby(subject, file, textAt(object, "metadata", "namespace")),
+    );
+  if (own.length === 0) return [];
+
+  const leaves = own.flatMap((object) => leavesIn(object));
+  return [{ file, leaves, isValues: true }, ...listingInputs(subject.tree, file)];
+}
+
+/** Returns the items by which kustomizations list a file, to notice if it is no longer applied. */
+export function listingInputs(tree: Tree, file: string): readonly Input[] {
+  return [...filesLeadingTo(tree, file)].flatMap((listed) =>
+    listingsOf(tree, listed).map((listing) => textInput(tree, listing.file, tree.idOf(listed))),
+  );
+}
+
+/** Finds the data stores that are defined in other files, or whose product no reader knows. */
+export function storeInputs(subject: Subject): readonly Input[] {
+  const { tree, view, format, read } = subject;
+  if (view === undefined || tree.changed.size === 0) return [];
+
+  const neighbours = dialledNeighbours(view);
+  const unknown = neighbours.flatMap(({ node }) =>
+    // The deployment's own comparison covers the mounts.
+    node
+      ? {
+          file: tree.fileOf(node.at),
+          leaves: leavesIn(node).filter(({ path }) => !/\bvolume/.test(path.join())),
+        }
+      : [],
+  );
+  const addresses = view.stores
+    .flatMap((store) => store.addresses)
+    .map((one) => ({ host: hostOfAddress(one), port: currentText(one).replace(/.*:/, "") }))
+    .filter(({ host }) => !neighbours.some(({ hosts }) => hosts.includes(host)));
+  const known = tree.landmarks.stores.map(({ name }) => tree.absolute(name));
+  const files = [...new Set([...known, ...changedYaml(tree)])].filter(
+    (file) => format === "helm" || !read.has(file),
+  );
+
+  const elsewhere = addresses.flatMap((address) =>
+    files.flatMap((file) =>
+      format === "compose"
+        ? inComposeFile(tree, file, address)
+        : inKubernetes(subject, file, address.host),
+    ),
+  );
+  return [...unknown, ...elsewhere];
+}
+
+const hostMachine =
+  /^(?:localhost|127\.0\.0\.1|172\.17\.0\.1|host\.(?:docker|containers)\.internal)$/;
+
+function inComposeFile(
+  tree: Tree,
+  file: string,
+  { host, port }: { readonly host: string; readonly port: string },
+): readonly Input[] {
+  const source = tree.source(file);
+  const isOnHost = hostMachine.test(host);
+  // A file with its own Milvus is another deployment, whose stores merely have the same names or ports.
+  if (!source?.text.includes(isOnHost ? port : host) || deploysMilvus(source)) return [];
+
+  const [document] = tree.documents(file);
+  const isDialled = ([name, service]: readonly [string, YamlNode]): boolean =>
+    leavesIn(service).some(({ path, value }) =>
+      isOnHost
+        ? path[0] === "ports" && value.split(":").includes(port)
+        : name === host || (/name$|^aliases$/.test(path.at(-1) ?? "") && value === host),
+    );
+  const servers = entriesAt(document, "services").filter(isDialled);
+  if (servers.length === 0) return [];
+
+  const leaves = [
+    ...servers.flatMap(([name, service]) => leavesIn(service, [name])),
+    ...["name", "volumes", "configs", "networks"].flatMap((key) =>
+      leavesIn(get(document, key), [key]),
+    ),
+  ];
+  const sources = leaves.map((leaf) => ({ ...leaf, value: leaf.value.replace(/:.*/, "") }));
+  const named = [...namedFiles(tree, file, sources), tree.beside(file, ".env")];
+  return [{ file, leaves }, ...named.map((path) => fileInput(tree, path))];
+}
+
+/** A chart names a Service after the release, with suffixes such as these. */
+const serviceSuffix =
+  /^(?:-(?:headless|hl|svc|service|client|api|s3|minio|etcd|kafka|bootstrap|pulsar|proxy|broker))*$/;
+
+/** Finds the Services, workloads and Helm releases behind a host such as `minio.storage.svc`. */
+function inKubernetes(subject: Subject, file: string, host: string): readonly Input[] {
+  const { tree, nodes } = subject;
+  const labels = host.replace(/\.svc(?:\..*)?$/, "").split(".");
+  if (labels.length > (host.includes(".svc") ? 3 : 2) || !/^[a-z]/.test(host)) return [];
+
+  const [service = "", namespace] = labels.length === 3 ? labels.slice(1) : labels;
+  // The word must occur as a name, because large CRDs mention every store and take long to parse.
+  const word = service.replace(/\W.*/, "");
+  const asName = new RegExp(String.raw`(?:[nN]ame(?:Override)?["']?:|&\S+)\s*["']?${word}\b`);
+  if (!asName.test(textOfFile(tree, file))) return [];
+
+  const ownsService = (object: YamlNode): boolean =>
+    leavesIn(object).some(
+      ({ path, value }) =>
+        /^(?:(?:metadata\.)?name|.*\.(?:releaseName|fullnameOverride|service-name))$/.test(
+          path.join(".").replace("/", "."),
+        ) &&
+        service.startsWith(value) &&
+        serviceSuffix.test(service.slice(value.length)),
+    );
+  const isMilvus = (object: YamlNode): boolean =>
+    /milvus$/.test(textAt(object, "chart") ?? "") ||
+    nodes.some(({ at }) => tree.fileOf(at) === file && at.start === object.at.start);
+  const releases = tree.documents(file).flatMap((document) => itemsAt(document, "releases"));
+  const servers = [...objectsOfFile(tree, file), ...releases].filter(
+    (object) => ownsService(object) && !isMilvus(object),
+  );
+
+  const inputs = inputsOfObjects(subject, file, servers, namespace !== undefined);
+  const named = namedFiles(tree, file, inputs[0]?.leaves ?? []);
+  if (inputs.length === 0) return [];
+  const store = { ...subject, main: file, nodes: servers, view: undefined };
+  return [...inputs, ...named.map((path) => valuesInput(tree, path)), ...objectInputs(store, [])];
 }
 
 /** An ExternalSecret can give its Secret another name than its own. */
@@ -85,148 +225,9 @@ function secretNameOf(object: YamlNode): string | undefined {
   return /^(?:Sealed|External)?Secret$/.test(kind) ? createdNameOf(object) : undefined;
 }
 
-export function objectsOfFile(tree: Tree, path: string): readonly YamlNode[] {
+function objectsOfFile(tree: Tree, path: string): readonly YamlNode[] {
   return tree
     .documents(path)
     .flatMap((one) => (textAt(one, "kind") === "List" ? itemsAt(one, "items") : one))
     .filter(isObject);
-}
-
-function entriesOfObject(
-  subject: Subject,
-  object: YamlNode,
-  references: readonly ObjectReference[],
-): readonly InputEntry[] {
-  const weigh = weighData(subject, references);
-  const spec = get(object, "spec");
-  switch (textAt(object, "kind")) {
-    case "ConfigMap":
-    case "Secret":
-      return asValues(entriesOf(dataLeavesOf(object), weigh));
-    case "SealedSecret":
-      return entriesOf(leavesIn(get(spec, "encryptedData")), (path) => atMostHarmless(weigh(path)));
-    case "ExternalSecret":
-      return entriesOf(
-        leavesIn(get(spec, "data") ?? get(spec, "dataFrom"), ["spec"]),
-        () => "harmless",
-      );
-    case "PersistentVolumeClaim":
-    case "PersistentVolume":
-      return entriesOf([
-        ...leavesIn(get(object, "metadata", "namespace"), ["metadata", "namespace"]),
-        ...leavesIn(spec, ["spec"]),
-      ]);
-    case "OCIRepository":
-    case "HelmChart": {
-      // Another version of the chart brings another Milvus, unless the values name the image.
-      const isPinned = textAt(subject.view?.root, "image", "all", "tag") !== undefined;
-      const version = get(spec, "ref") ?? get(spec, "version");
-      return entriesOf(leavesIn(version, ["spec", "ref"]), () =>
-        isPinned ? "harmless" : "unknown",
-      );
-    }
-    default:
-      return [];
-  }
-}
-
-function atMostHarmless(weight: Weight | undefined): Weight | undefined {
-  return weight && minWeight(weight, "harmless");
-}
-
-/** Lists the decoded values of a ConfigMap or Secret. Each path starts with a key of the object's data. */
-export function dataLeavesOf(object: YamlNode): readonly Leaf[] {
-  const plain = dataOf({ objects: [object], unread: [] }, titleOf(object)) ?? new Map();
-  const written = [...entriesAt(object, "data"), ...entriesAt(object, "stringData")];
-  return written.flatMap(([key, node]) => leavesIn(plain.get(key) ?? node, [key]));
-}
-
-/** Weighs the values of `dataLeavesOf` by how the deployment uses them. */
-export function weighData(subject: Subject, references: readonly ObjectReference[]): Weigh {
-  return ([key = "", ...inner]) => {
-    const weights = references
-      .filter((reference) => (reference.key ?? key) === key)
-      .flatMap(({ target, weigh, image }): Weight | [] => {
-        if (weigh) return weigh([key, ...inner]) ?? [];
-        if (image !== undefined && !isReadBy(subject, image, key)) return [];
-        // The key of a whole file, such as `values.yaml`, says nothing about what is in it.
-        return keyWeight([...(target ?? (inner.length > 0 ? [] : [key])), ...inner]);
-      });
-    return weights.length === 0 ? undefined : weights.reduce(maxWeight);
-  };
-}
-
-/** Tells whether a container may read a variable of `envFrom`. Milvus ignores those of other applications. */
-function isReadBy({ tree, main }: Subject, image: string, variable: string): boolean {
-  if (!image.includes("milvus") || variable === "MILVUSCONF") return true;
-  return (
-    configurationKeyOf(variable) !== undefined ||
-    !!tree.source(main)?.text.includes(`$(${variable})`)
-  );
-}
-
-/** Returns what the generators of the kustomization `path` put into the referenced ConfigMaps and Secrets. */
-export function generatedBy(
-  subject: Subject,
-  path: string,
-  references: readonly ObjectReference[],
-): Pick<Input, "entries" | "files"> {
-  const { tree } = subject;
-  const [kustomization] = tree.documents(path);
-  const files: string[] = [];
-  const entries = ["configMapGenerator", "secretGenerator"]
-    .flatMap((key) => itemsAt(kustomization, key))
-    .flatMap((generator) => {
-      const name = textAt(generator, "name") ?? "";
-      const own = references.filter((one) => one.name === name);
-      if (own.length === 0) return [];
-      const read = (file: string) => {
-        files.push(tree.beside(path, file));
-        // Emitted values are compared as a part of the release.
-        const source = tree.source(tree.beside(path, file));
-        if (source && isGenerated(source) && subject.read.has(tree.beside(path, file))) return [];
-        return leavesOfFile(tree, tree.beside(path, file));
-      };
-      const textsAt = (key: string) =>
-        (get(generator, key)?.items ?? [get(generator, key)]).flatMap((one) => textAt(one) ?? []);
-      const leaves = [
-        ...leavesIn(get(generator, "literals")).map((leaf) => ({
-          ...leaf,
-          id: `/${leaf.path.join("/")}`,
-        })),
-        ...[...textsAt("envs"), ...textsAt("env")].flatMap(read),
-        ...textsAt("files").flatMap((text) => {
-          const [, key = text.replace(/.*\//, ""), file = text] = /^([^=]+)=(.+)$/.exec(text) ?? [];
-          return read(file).map((leaf) => ({
-            ...leaf,
-            path: [key, ...leaf.path],
-            id: key + leaf.id,
-          }));
-        }),
-      ];
-      const behavior = entriesOf(leavesIn(get(generator, "behavior"), ["behavior"]));
-      return inGroup(name, [...asValues(entriesOf(leaves, weighData(subject, own))), ...behavior]);
-    });
-  return { entries, files };
-}
-
-/** Finds referenced objects that are generated by other kustomizations than the `known` ones that deploy Milvus. */
-export function generatorInputs(
-  subject: Subject,
-  references: readonly ObjectReference[],
-  known: ReadonlySet<string>,
-): readonly Input[] {
-  const { tree } = subject;
-  return tree.landmarks.kustomizations
-    .filter(
-      ({ text }) =>
-        text.includes("Generator") && references.some(({ name }) => text.includes(name)),
-    )
-    .map(({ name }) => tree.absolute(name))
-    .filter((path) => !known.has(path))
-    .flatMap((path) => {
-      const { entries, files } = generatedBy(subject, path, references);
-      if (entries.length === 0 || !isNearby(subject, path, undefined)) return [];
-      return { id: `generators ${tree.idOf(path)}`, files, entries };
-    });
 }

@@ -1,64 +1,56 @@
 /** Finds the inputs (see input.ts) of a Helm release in a tool such as helmfile: options, files and variables. */
 
-import { isSame } from "../../../base/fields.ts";
 import { type Leaf, leavesIn } from "../../../view/leaves.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
-import { keyWeight, type Weight } from "../../changes/harmless.ts";
-import { ruleOfField } from "../../changes/releases/fields.ts";
 import type { Tree } from "../files/tree.ts";
-import { fromTop } from "./controllers.ts";
 import { applicationsOf } from "./generators.ts";
+import { environmentsOf } from "./helmfile.ts";
 import {
   anyOf,
-  entriesOf,
-  fileInput,
-  filesNamed,
   type Input,
-  type InputEntry,
-  type Weigh,
+  type InputsAndRoutes,
+  mergeInputs,
+  namedFiles,
+  textOfFile,
+  usedKeysInput,
+  valuesInput,
   withoutKeys,
+  wordsIn,
 } from "./input.ts";
 import { isKustomizationFile } from "./neighbourhood.ts";
 import type { Subject } from "./subject.ts";
-import { namesMilvus, textOf } from "./templates.ts";
-import { usesIn, weighByUse } from "./variables.ts";
+import { namesMilvus, textOf, variablesIn } from "./templates.ts";
 
 /** The comparison of two releases reads these keys of helmfile, Fleet, k3s, Kustomize, DevSpace and Ansible. */
 const comparedKeys =
   anyOf(`name release_?name (?:release_|target|default)?namespace (?:chart_)?version values\\w* value_?files?
   additionalValuesFiles set(?:_values)? secrets parameters`);
-/** These keys only decide when and how the tool acts. */
-const procedure =
-  anyOf(`needs wait\\w* atomic \\w*timeout cleanup_?on_?fail create_?namespace historyMax max_history \\w*CRDs devel
-  verify labels update_repo_cache dependency_update disable\\w*validation\\w* missingFileHandler skipTests
-  jobImage backOffLimit description lint`);
-/** These keys may lead to another chart. */
-const origin = /^(?:chart\w*|repo\w*)$/;
 
-export function weighRelease(path: readonly string[]): Weight {
-  const [first = ""] = path;
-  if (procedure.test(first)) return "silent";
-  return origin.test(first) ? "harmless" : keyWeight(path);
+/** These options only decide when and how the tool acts, and change no object. */
+export const procedureKeys =
+  anyOf(`needs wait\\w* atomic \\w*timeout cleanup_?on_?fail create_?namespace historyMax max_history \\w*CRDs devel
+  verify keyring labels update_repo_cache dependency_update disable\\w*validation\\w* missingFileHandler\\w* skip\\w+
+  jobImage backOffLimit description lint force forceConflicts serverSide takeOwnership recreatePods cascade
+  deleteWait suppress\\w+ hideNotes plainHttp insecureSkipTLSVerify rollbackOnFailure syncReleaseLabels`);
+
+export function releaseInputs({ tree, main, installation, view, read }: Subject): readonly Input[] {
+  if (installation === undefined) return [];
+
+  const { node, object } = installation;
+  const files = namedFiles(tree, main, leavesIn(node)).filter((path) => !view || !read.has(path));
+  return [
+    // `editsOfObject` accounts for the objects of Flux and Argo CD.
+    ...(object ? [] : optionInputs(tree, main, node)),
+    ...files.map((path) => valuesInput(tree, path)),
+    ...environmentInputs(tree, main, [main, ...files]),
+  ];
 }
 
-export function releaseInputs(subject: Subject): readonly Input[] {
-  const { tree, main, installation, view } = subject;
-  if (installation === undefined) return [];
-  const { node, object } = installation;
-  // `editsOfObject` accounts for the objects of Flux and Argo CD.
-  const rest =
-    object || !view ? [] : entriesOf(leavesIn(withoutKeys(node, comparedKeys)), weighRelease);
-  const around = object ? [] : entriesAround(tree, main, node);
-  const named = namedFiles(tree, main, leavesIn(node)).filter(
-    (path) => !view || !subject.read.has(path),
-  );
-  const files = named.map((path) => fileInput(tree, path));
-  const written = [...entriesOf(leavesIn(node)), ...files.flatMap(({ entries }) => entries)];
-  return [
-    { id: "release", files: [], entries: [...rest, ...around] },
-    ...files,
-    ...environmentInputs(tree, main, written),
-  ];
+/** Returns the options of a release that no comparison reads, with those around it, such as `helmDefaults`. */
+export function optionInputs(tree: Tree, file: string, release: YamlNode): readonly Input[] {
+  const own = leavesIn(withoutKeys(withoutKeys(release, comparedKeys), procedureKeys));
+  const around = isKustomizationFile(tree, file) ? [] : leavesAround(tree, file, release);
+  return [{ file, leaves: [...own, ...around] }];
 }
 
 /** The keys around a release that are skipped: they are about other things, or are compared elsewhere. */
@@ -67,124 +59,90 @@ const besideRelease =
   commands build apiVersion version name tags \\w*labels annotations become\\w* gather_facts register notify
   no_log retries delay until changed_when defaultNamespace dependsOn`);
 
-/** Collects the outer settings that apply to a release, such as `helmDefaults` or the hosts of an Ansible play. */
-function entriesAround(tree: Tree, file: string, release: YamlNode): readonly InputEntry[] {
-  if (isKustomizationFile(tree, file)) return [];
+function leavesAround(tree: Tree, file: string, release: YamlNode): readonly Leaf[] {
   const holds = ({ at }: YamlNode) => at.start <= release.at.start && release.at.start < at.end;
-  const leavesAround = (node: YamlNode | undefined, path: readonly string[]): readonly Leaf[] => {
-    if (
-      node === undefined ||
-      (node.at.start === release.at.start && isSame(node.value, release.value))
-    )
-      return [];
-    if (node.items) return leavesAround(node.items.find(holds), path);
+  const leavesBeside = (node: YamlNode | undefined, path: readonly string[]): readonly Leaf[] => {
+    if (node === undefined || (path.length > 0 && node.at.start === release.at.start)) return [];
+    if (node.items) return leavesBeside(node.items.find(holds), path);
     return entriesAt(node).flatMap(([key, one]) => {
-      if (holds(one)) return leavesAround(one, [...path, key]);
+      if (holds(one)) return leavesBeside(one, [...path, key]);
       const isSkipped =
         besideRelease.test(key) ||
         path.at(-1) === "deployments" ||
         (key === "namespace" && path.length === 0);
-      return isSkipped
-        ? []
-        : leavesIn(one, [...path, key]).filter((leaf) => leaf.id !== "metadata/name");
+      return isSkipped ? [] : leavesIn(one, [...path, key]);
     });
   };
-  const documents = tree.documents(file);
+
   // All documents of a helmfile apply to the release. In other files, only its own document does.
-  const leaves = documents.some((one) => get(one, "releases"))
-    ? documents.flatMap((one) => leavesAround(one, []))
-    : leavesAround(documents.find(holds), []);
+  const documents = tree.documents(file);
+  const isHelmfile = documents.some((one) => get(one, "releases"));
   const repository = textAt(release, "chart")?.split("/")[0];
   const origins = documents
     .flatMap((one) => itemsAt(one, "repositories"))
     .filter((one) => textAt(one, "name") === repository);
+  const contexts = documents
+    .flatMap((one) => entriesAt(one, "environments"))
+    .flatMap(([name, node]) => leavesIn(get(node, "kubeContext"), [name, "kubeContext"]));
   return [
-    ...entriesOf(leaves, (path) =>
-      procedure.test(path.at(-1) ?? "") ? "silent" : keyWeight(path),
-    ),
-    ...entriesOf(
-      origins.flatMap((one) => leavesIn(get(one, "url"), ["repositories", "url"])),
-      () => "harmless",
-    ),
+    ...documents
+      .filter((one) => isHelmfile || holds(one))
+      .flatMap((one) => leavesBeside(one, []))
+      .filter(({ id, path }) => id !== "metadata/name" && !procedureKeys.test(path.at(-1) ?? "")),
+    ...origins.flatMap((one) => leavesIn(get(one, "url"), ["repositories", "url"])),
+    ...contexts,
   ];
 }
 
-/** Lists the files whose paths are among `leaves`. Argo CD's `$values/a.yaml` starts at the top of the repository. */
-export function namedFiles(tree: Tree, file: string, leaves: readonly Leaf[]): readonly string[] {
-  const paths = leaves.flatMap(({ value }) => {
-    const [, fromRepository] = /^\$[\w-]+\/(.+)/.exec(value) ?? [];
-    if (fromRepository !== undefined) return fromTop(tree, file, fromRepository) ?? [];
-    return filesNamed(tree, file, value);
-  });
-  return [...new Set(paths)].filter((path) => path !== file && !tree.isFolder(path));
-}
-
-/** The values of helmfile's environments, as far as the templates of the release use them. */
+/** Returns the values of helmfile's environments whose keys the `templates` have in a placeholder. */
 export function environmentInputs(
   tree: Tree,
   helmfile: string,
-  templates: readonly InputEntry[],
+  templates: readonly string[],
 ): readonly Input[] {
-  const weigh = weighByUse(usesIn(templates));
-  const bases = namedFiles(
-    tree,
-    helmfile,
-    tree.documents(helmfile).flatMap((one) => leavesIn(get(one, "bases"))),
-  );
-  return [helmfile, ...bases].flatMap((file) =>
-    tree.documents(file).flatMap((document) => {
-      const environments =
-        get(document, "releases") || get(document, "environments")
-          ? [["", document] as const, ...entriesAt(document, "environments")]
-          : [];
-      return environments.flatMap(([name, node]) => {
-        const leaves = [...leavesIn(get(node, "values")), ...leavesIn(get(node, "secrets"))];
-        const context = entriesOf(leavesIn(get(node, "kubeContext"), ["kubeContext"]));
-        const inline = leaves.filter(({ path }) => path.length > 0);
-        const files = namedFiles(tree, file, leaves).map((path) => fileInput(tree, path, weigh));
-        const values = [...entriesOf(inline, weigh), ...files.flatMap((one) => one.entries)];
-        const entries = [...values, ...context];
-        return [
-          { id: `environment ${name}`, files: [], entries, isInstance: true },
-          ...files.map((one) => ({ ...one, entries: [] })),
-        ];
-      });
-    }),
-  );
+  const words = wordsIn(templates.flatMap((path) => variablesIn(textOfFile(tree, path))));
+  return environmentsOf(tree, helmfile).flatMap(({ files, inline }) => [
+    ...files.map((path) => usedKeysInput(tree, path, words)),
+    ...inline.map((node) => ({
+      file: tree.fileOf(node.at),
+      leaves: leavesIn(node).filter(({ path }) => words.has(path[0] ?? "")),
+    })),
+  ]);
 }
 
-/** Returns an input for each Application of an ApplicationSet that installs Milvus' chart. */
-export function generatedInputs({ tree, main, installation }: Subject): readonly Input[] {
+/** Returns a route for each Application of an ApplicationSet that installs Milvus' chart. */
+export function generatedInputs({ tree, main, installation }: Subject): InputsAndRoutes {
   const sets = tree.documents(main).filter((one) => textAt(one, "kind") === "ApplicationSet");
-  return sets.flatMap((set) => {
+  const all = sets.flatMap((set) => {
     const template = get(set, "spec", "template") as YamlNode;
     const isRead = installation !== undefined && namesMilvus(textOf(template));
     const written = new Set(leavesIn(template).map(({ id, value }) => `${id} ${value}`));
+
     return applicationsOf(tree, set)
       .filter(({ application }) => namesMilvus(textOf(application)))
-      .flatMap(({ application, open }) => {
-        const leaves = leavesIn(application).filter(
-          ({ id, value }) => !(isRead && written.has(`${id} ${value}`)),
-        );
-        const files = namedFiles(tree, main, leaves).map((path) => fileInput(tree, path));
-        const entries = [
-          ...entriesOf(leaves, weighApplication),
-          ...entriesOf(open, () => "unknown"),
-          ...files.flatMap((one) => one.entries),
-        ];
-        const id = `Application ${textAt(application, "metadata", "name")}`;
+      .map(({ application, open }): InputsAndRoutes => {
+        const name = get(application, "metadata", "name") ?? application;
+        const from = `Application ${textAt(name)}`;
+        const leaves = [...leavesIn(application), ...open]
+          .filter(({ id, value }) => !(isRead && written.has(`${id} ${value}`)))
+          .map((leaf) => ({ ...leaf, id: `${from} ${leaf.id}` }));
+        const byFile = Map.groupBy(leaves, ({ at }) => tree.fileOf(at));
+        const namespace = get(application, "spec", "destination", "namespace");
+        const text = textAt(namespace);
         return {
-          id,
-          files: [main, ...files.flatMap((one) => one.files)],
-          entries,
-          isInstance: true,
+          inputs: [
+            ...[...byFile].map(([file, own]) => ({ file, leaves: own })),
+            ...namedFiles(tree, main, leaves).map((path) => valuesInput(tree, path)),
+          ],
+          routes: [
+            {
+              links: [{ from, at: name.at }],
+              controllers: [],
+              namespace: text ? { text, at: namespace?.at } : undefined,
+            },
+          ],
         };
       });
   });
+  return mergeInputs(all);
 }
-
-export const weighApplication: Weigh = (path) => {
-  const verdict = ruleOfField("Application", path.join("."), "folder")?.verdict;
-  if (/^spec\.(?:project|syncPolicy\.retry)/.test(path.join("."))) return "silent";
-  return verdict === "harmless" && path[0] === "spec" ? "harmless" : keyWeight(path);
-};

@@ -1,54 +1,41 @@
 /**
  * Finds the routes by which a file is deployed. A route is a chain of kustomizations and controllers (Flux, Argo CD or
- * helmfile), such as base, overlay and Application. Each route is a separate installation, such as staging or
- * production, and becomes one input (see input.ts) with the entries of all its steps.
+ * helmfile), such as base, overlay and Application. Each route is a separate installation.
  */
 
+import { isArgo } from "../../../view/kubernetes/tool-object.ts";
 import { type Leaf, leavesIn } from "../../../view/leaves.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../view/node.ts";
-import { keyWeight, maxWeight } from "../../changes/harmless.ts";
+import { get, textAt, type YamlNode } from "../../../view/node.ts";
+import { resolvedOf } from "../../../view/value.ts";
 import type { Tree } from "../files/tree.ts";
-import { chartArgumentsOf } from "../render/arguments.ts";
-import { type Controller, controllersOf, folderOf, fromTop } from "./controllers.ts";
+import { chartArgumentsOf, valueFilesOf } from "../render/arguments.ts";
+import { type Controller, controllersOf, folderOf } from "./controllers.ts";
 import {
-  asValues,
-  entriesOf,
-  entryAt,
-  filesNamed,
   type Input,
-  type InputEntry,
-  inGroup,
+  type InputsAndRoutes,
   type Link,
-  lacking,
-  leavesOfFile,
+  mergeInputs,
   type Root,
-  type Weigh,
+  textOfFile,
+  usedKeysInput,
+  valuesInput,
+  type WrittenName,
   withoutKeys,
+  wordsIn,
 } from "./input.ts";
-import { type Deployed, fieldsPart, kustomizationPart } from "./kustomize.ts";
-import { chartOfTemplate, isKustomizationFile, type Listing, listingsOf } from "./neighbourhood.ts";
-import { type ObjectReference, referencesIn } from "./references.ts";
-import { weighApplication } from "./releases.ts";
+import { kustomizationInputs, namedInputs, settingsOf } from "./kustomize.ts";
+import { chartOfTemplate, kustomizationIn, type Listing, listingsOf } from "./neighbourhood.ts";
+import { optionInputs } from "./releases.ts";
 import type { Subject } from "./subject.ts";
 import { valuesFilesOf } from "./values.ts";
-import { usesIn, weighByUse } from "./variables.ts";
-
-export interface Start {
-  /** The file where routes start: a manifest, a generated kustomization, or the Chart.yaml of a chart. */
-  readonly file: string;
-  readonly objects: readonly YamlNode[];
-  /** Set for a chart. It weighs the chart's values by their effect on Milvus. */
-  readonly weighValues?: Weigh;
-}
-
-export interface Route extends Input {
-  /** The objects that give values to a chart, or to the variables of Flux. */
-  readonly references: readonly ObjectReference[];
-}
 
 type Hop = Listing | Controller;
 
 const mostRoutes = 500;
+
+function isController(step: Hop): step is Controller {
+  return "id" in step;
+}
 
 function collectSteps(
   tree: Tree,
@@ -69,284 +56,245 @@ function collectSteps(
     if (found.length < mostRoutes) collectSteps(tree, step.file, [...way, step], found);
 }
 
-/** Each file has at least one route: if nothing deploys it, it is applied as it is. */
-export function routesOf(subject: Subject, start: Start, name = ""): readonly Route[] {
+/** `start` is a manifest, a kustomization or a Chart.yaml. If nothing deploys it, it has one route without links. */
+export function routesOf(subject: Subject, start: string): InputsAndRoutes {
   const found: (readonly Hop[])[] = [];
-  collectSteps(subject.tree, start.file, [], found);
-  return found.map((steps) => routeOf(subject, start, steps, name));
+  collectSteps(subject.tree, start, [], found);
+  return mergeInputs(found.map((steps) => routeOf(subject, start, steps)));
 }
 
-function routeOf(subject: Subject, start: Start, steps: readonly Hop[], name: string): Route {
+function routeOf(subject: Subject, start: string, steps: readonly Hop[]): InputsAndRoutes {
   const { tree } = subject;
-  const context = steps.flatMap((step) => ("id" in step ? [] : tree.documents(step.file)));
-  let deployed: Deployed = {
-    subject,
-    objects: start.objects,
-    references: subject.references,
-    context,
-  };
-  const [entries, files, references]: [InputEntry[], string[], ObjectReference[]] = [[], [], []];
-  // A kustomization with `helmCharts` patches the objects of its own charts.
-  const rendered =
-    subject.installation && isKustomizationFile(tree, start.file)
-      ? [kustomizationPart(deployed, start.file)]
-      : [];
-  entries.push(...rendered.flatMap((part) => part.entries).filter(({ id }) => id !== "namespace"));
-  const written = [...start.objects, ...(subject.view ? [subject.view.root] : [])];
-  const postBuild: InputEntry[] = [];
-  let [level, weighValues] = [0, start.weighValues];
-  for (const step of steps) {
-    const part =
-      "id" in step
-        ? controllerPart(deployed, step, weighValues)
-        : listingPart(deployed, step, step === steps[0]);
-    const isUnrendered = level > 0 || "id" in step;
-    for (const entry of inGroup(String(level), part.entries))
-      (entry.path.includes("postBuild") ? postBuild : entries).push({ ...entry, isUnrendered });
-    const areComponentsRendered = level === 0 && componentsOf(tree, steps) !== undefined;
-    for (const entry of inGroup(String(level), part.componentEntries ?? []))
-      entries.push({ ...entry, isUnrendered: !areComponentsRendered });
-    files.push(...part.files);
-    if (!("id" in step)) continue;
-    references.push(...(part.references ?? []));
-    deployed = { ...deployed, objects: step.object ? [step.object.node] : [], references };
-    const template = templatePart(tree, step);
-    entries.push(...template.entries.map((entry) => ({ ...entry, isUnrendered })));
-    [level, weighValues] = [level + 1, template.weigh];
-  }
-  const variables = variablesPart(postBuild, written, entries);
-  entries.push(...variables.entries);
-  references.push(...(variables.references ?? []));
-  const links = steps.map((step) => linkOf(tree, step));
-  const at = start.objects[0]?.at ?? { source: { name: start.file, text: "" }, start: 0, end: 0 };
-  const route: Route = {
-    id: ["route", name, ...links.map(({ from }) => from)].join(" "),
-    isInstance: true,
-    files,
-    entries,
-    references,
-    links: [{ from: name, key: "", at }, ...links],
-    controllers: steps.flatMap((step) => ("id" in step && step.object ? step.object : [])),
-    roots: rootsOf(tree, steps, start),
-  };
-  // The patches and variables of Flux and Argo CD change what the renderer has printed.
-  const later = entries.find(
-    ({ isUnrendered, weight, id }) =>
-      isUnrendered && weight === "unknown" && !besideRender.test(id),
-  );
-  return later ? lacking(later.path.join("."), route) : route;
-}
+  const controller = steps.find(isController);
+  // The steps beyond the first controller only deploy that controller, so no render includes them.
+  const inner = controller ? steps.slice(0, steps.indexOf(controller) + 1) : steps;
+  const isChart = start.endsWith("Chart.yaml") && controller !== undefined && inner.length === 1;
+  // An outer controller may install a chart that makes the inner one.
+  const outer = steps
+    .slice(inner.length)
+    .flatMap((step) => [
+      ...inputsOfStep(subject, step, false),
+      ...(isController(step) ? chartValuesOf(tree, step) : []),
+    ]);
+  const own = isChart ? chartRootOf(tree, start, controller) : overlayRootOf(subject, inner);
+  const root = own && outer.some(patchesController) ? { ...own, missingInput: "a patch" } : own;
 
-/** Matches the ids of entries that are passed to the renderer, or that only say where its output is deployed. */
-const besideRender =
-  /^0 (?:values |releaseName$)|^template |^\d+ (?:spec\/(?:destination|generators|targetNamespace)|namespace$)/;
-
-/** Weighs the variables of Flux's `postBuild` by their uses in `written` and in `inner`, the route's entries. */
-function variablesPart(
-  postBuild: readonly InputEntry[],
-  written: readonly YamlNode[],
-  inner: readonly InputEntry[],
-): RoutePart {
-  if (postBuild.length === 0) return { entries: [], files: [] };
-  const hasVariable = ({ value }: Leaf) => value.includes("${");
-  const users = [
-    ...entriesOf(written.flatMap((one) => leavesIn(one)).filter(hasVariable)),
-    ...inner.filter(hasVariable),
+  const inputs = [
+    ...inner
+      .flatMap((step) => inputsOfStep(subject, step, isChart))
+      .map((input) => ({ ...input, roots: root && [root] })),
+    ...outer,
+    ...(outer.some(selectsByMetadata) ? steps.filter(isController).map(metadataOf) : []),
+    ...steps.filter(isController).flatMap((step) => surroundingsOf(tree, step)),
   ];
-  const inline = postBuild
-    .filter(({ path }) => path.at(-2) === "substitute")
-    .map((one) => ({ ...one, path: one.path.slice(-1) }));
-  // A variable's value can use another variable, which an outer Kustomization fills in.
-  const uses = usesIn([...users, ...entriesOf(inline, weighByUse(usesIn(users)))]);
-  const weigh = weighByUse(uses);
-  const open = [...uses].filter(([name]) => !inline.some(({ path }) => path[0] === name));
-  const sources = postBuild.filter(({ path }) =>
-    /substituteFrom(?:\.name|\.kind)?$|postBuild$/.test(path.join(".")),
-  );
-  const weight = open.map(([, one]) => one).reduce(maxWeight, "silent");
-  return {
-    entries: inGroup("route postBuild", [
-      ...entriesOf(inline, weigh),
-      // A later item of `substituteFrom` overrides an earlier one, so the items are compared as one list.
-      ...sources.map((entry) => ({ ...entry, id: entry.path.at(-1) ?? "", weight })),
-    ]),
-    files: [],
-    references: sources
-      .filter(({ path }) => path.at(-1) === "name")
-      .map(({ value }) => ({ name: value, weigh })),
+  const route = {
+    links: steps.map((step) => linkOf(tree, step)),
+    controllers: steps.flatMap((step) => (isController(step) && step.object) || []),
+    root,
+    namespace: namespaceOf(subject, inner, isChart),
+    release: isChart && usesReleaseName(subject, controller) ? releaseOf(controller) : undefined,
+    isDormant: isDormant(tree, steps.at(-1)),
   };
+  return { inputs, routes: [route] };
 }
 
-/** If an Application is a template of a chart, returns the conditions around it and the values that it uses. */
-function templatePart(
-  tree: Tree,
-  { file, body }: Controller,
-): { readonly entries: readonly InputEntry[]; readonly weigh?: Weigh } {
-  const chart = chartOfTemplate(tree, file);
-  if (chart === undefined) return { entries: [] };
-  const written = entriesOf(leavesIn(body), weighApplication);
-  const weigh = weighByUse(usesIn(written));
-  const values = valuesFilesOf(tree, tree.paths.dirname(chart))
-    .filter((path) => tree.changed.get(path)?.state !== "added")
-    .flatMap((path) => inGroup(tree.idOf(path), entriesOf(leavesOfFile(tree, path), weigh)));
-  return {
-    entries: inGroup("template", [...written.filter(({ id }) => id === "/kind if"), ...values]),
-    weigh,
-  };
+function inputsOfStep(subject: Subject, step: Hop, isChart: boolean): readonly Input[] {
+  const { tree, main, view, emitted } = subject;
+  if (isController(step))
+    return isChart ? chartValuesOf(tree, step) : overlayFieldsOf(subject, step);
+
+  // The deployment's own comparison covers the `namespace` of the kustomization beside its files.
+  const isRead = view && !emitted && tree.beside(main, "kustomization.yaml") === step.file;
+  return kustomizationInputs(subject, step.file).map((input) =>
+    isRead && input.file === step.file
+      ? { ...input, leaves: input.leaves.filter(({ id }) => id !== "namespace") }
+      : input,
+  );
+}
+
+function selectsByMetadata({ leaves }: Input): boolean {
+  return leaves.some(({ path }) => /^(?:label|annotation)Selector$/.test(path.at(-1) ?? ""));
+}
+
+function metadataOf({ file, body }: Controller): Input {
+  return { file, leaves: leavesIn(get(body, "metadata"), ["metadata"]) };
+}
+
+/** Whether an outer step may change the values or patches that a controller passes on. */
+function patchesController({ leaves }: Input): boolean {
+  const field =
+    /\bspec[./].*\b(?:values\w*|valueFiles|parameters|patches|components|name(?:Pre|Suf)fix)\b/;
+  return leaves.some(({ path, value }) => field.test(path.join(".")) || field.test(value));
 }
 
 function linkOf(tree: Tree, step: Hop): Link {
-  if ("id" in step) return { from: step.id, key: step.key, at: step.path.at };
-  return { from: tree.idOf(step.file), key: step.key, at: step.item.at };
+  if (isController(step)) return { from: step.id, at: step.path.at };
+  return { from: tree.idOf(step.file), at: step.item.at };
 }
 
-function rootsOf(tree: Tree, steps: readonly Hop[], start: Start): readonly Root[] {
-  const end = steps.findIndex((step) => "id" in step);
-  const [first] = steps;
-  const folder = tree.paths.dirname(start.file);
-  if (start.weighValues && first && "id" in first) {
-    const given = chartArgumentsOf(tree, first, folder, valueFilesOf(tree, first));
-    return [{ tool: "helm", folder, release: releaseOf(first)?.[0], ...given }];
-  }
-  const overlay = steps.slice(0, end === -1 ? undefined : end).at(-1);
-  if (overlay === undefined) return [];
-
-  const components = componentsOf(tree, steps);
-  return [{ tool: "kustomize", folder: tree.paths.dirname(overlay.file), components }];
-}
-
-/** Returns the components that the first controller adds, if it deploys the route's outermost overlay directly. */
-function componentsOf(tree: Tree, steps: readonly Hop[]): readonly string[] | undefined {
-  const index = steps.findIndex((step) => "id" in step);
-  const [overlay, controller] = [steps[index - 1], steps[index]];
-  if (!overlay || !controller || !("id" in controller)) return undefined;
-  if (folderOf(tree, controller) !== tree.paths.dirname(overlay.file)) return undefined;
-
-  const { source } = controller;
-  const items = itemsAt(get(source, "kustomize") ?? source, "components");
-  return items.length > 0 ? items.flatMap((item) => textAt(item) ?? []) : undefined;
-}
-
-type RoutePart = Pick<Input, "entries" | "files"> & {
-  readonly references?: readonly ObjectReference[];
-  /** The entries of the components that a controller adds. Unlike its patches, these can be given to Kustomize. */
-  readonly componentEntries?: readonly InputEntry[];
-};
-
-function listingPart(deployed: Deployed, listing: Listing, isNearest: boolean): RoutePart {
-  const { subject } = deployed;
-  const { tree, main } = subject;
-  const { entries, files } = kustomizationPart(deployed, listing.file);
-  // The deployment's own comparison already covers the `namespace` of the kustomization beside its files.
-  const isRead =
-    isNearest &&
-    subject.view !== undefined &&
-    !subject.emitted &&
-    tree.beside(main, "kustomization.yaml") === listing.file;
-  const own = entries.map((entry) =>
-    isRead && entry.id === "namespace" ? { ...entry, coverage: "always" as const } : entry,
+/** Where kustomizations list what is applied, an object of Flux that none of them lists is only a leftover. */
+function isDormant(tree: Tree, outermost: Hop | undefined): boolean {
+  if (!outermost || !isController(outermost) || !outermost.object) return false;
+  return (
+    !isArgo(outermost.object) &&
+    tree.foldersAbove(outermost.file).some((folder) => kustomizationIn(tree, folder))
   );
-  return { entries: own, files };
 }
 
-/** The fields that may concern other applications of the same folder. `editsOfObject` accounts for the others. */
-export const sharedFields = new RegExp(
+function chartRootOf(tree: Tree, chart: string, controller: Controller): Root {
+  const folder = tree.paths.dirname(chart);
+  const given = chartArgumentsOf(tree, controller, folder);
+  return { tool: "helm", folder, release: releaseOf(controller)?.text, ...given };
+}
+
+function overlayRootOf(subject: Subject, inner: readonly Hop[]): Root | undefined {
+  const { tree, read } = subject;
+  const overlay = inner.findLast((step) => !isController(step));
+  if (overlay === undefined) return undefined;
+
+  const folder = tree.paths.dirname(overlay.file);
+  const controller = inner.find(isController);
+  if (controller === undefined) return { tool: "kustomize", folder };
+
+  const files = [...read, ...inner.slice(0, -1).map(({ file }) => file)];
+  const hasVariables = files.some((file) => textOfFile(tree, file).includes("${"));
+  const fields = kustomizeFieldsOf(subject, controller);
+  const components =
+    folderOf(tree, controller) === folder
+      ? fields.filter(({ path }) => path[0] === "components")
+      : [];
+  const missing = fields.find(
+    (leaf) => !components.includes(leaf) && (leaf.path[0] !== "postBuild" || hasVariables),
+  );
+  return {
+    tool: "kustomize",
+    folder,
+    components: components.length > 0 ? components.map(({ value }) => value) : undefined,
+    missingInput: missing?.path[0],
+  };
+}
+
+/** The fields of Flux and Argo CD that are inputs. `editsOfObject` accounts for the others. */
+export const inputFields = new RegExp(
   String.raw`(?:^|\.)(?:spec|source)\.(?:path|patches\w*|images|components|postBuild|name(?:Prefix|Suffix)|kustomize|` +
     String.raw`targetNamespace|destination\.namespace|helm\.(?:values\w*|valueFiles|parameters|releaseName))(?:\.|$)`,
 );
 
-function controllerPart(
-  deployed: Deployed,
-  controller: Controller,
-  weighValues: Weigh | undefined,
-): RoutePart {
-  const { tree } = deployed.subject;
-  const { body, source, file, open } = controller;
-  const at = (...path: string[]) => leavesIn(get(body, ...path), path);
-  const place = entriesOf(
-    [...at("spec", "destination", "namespace"), ...at("spec", "targetNamespace"), ...open],
-    () => "unknown",
-  );
-  // In an ApplicationSet, a parameter can change the cluster while the template stays.
-  const isGenerated = body !== controller.object?.node && controller.object !== undefined;
-  const server = isGenerated
-    ? entriesOf([...at("spec", "destination", "server"), ...at("spec", "destination", "name")])
-    : [];
-  const own = { entries: [...place, ...server], files: [file] };
-  if (weighValues) return withValues(tree, own, controller, weighValues);
-  const fields =
-    get(source, "kustomize") ??
-    withoutKeys(source, /^(?!patches|images$|components$|name(?:Prefix|Suffix)$)/);
+/** Returns what a controller changes in the objects of a folder, such as its patches and variables. */
+function kustomizeFieldsOf(subject: Subject, { source }: Controller): readonly Leaf[] {
+  const others = /^(?!patches|images$|components$|postBuild$|name(?:Prefix|Suffix)$)/;
+  return settingsOf(subject, get(source, "kustomize") ?? withoutKeys(source, others));
+}
+
+function overlayFieldsOf(subject: Subject, controller: Controller): readonly Input[] {
+  const { tree } = subject;
+  const leaves = kustomizeFieldsOf(subject, controller);
   const index = tree.paths.join(folderOf(tree, controller) ?? tree.top, "kustomization.yaml");
-  const applied = fieldsPart(deployed, withoutKeys(fields, /^components$/), index);
-  const components = fieldsPart(deployed, withoutKeys(fields, /^(?!components$)/), index);
-  const postBuild = entriesOf(at("spec", "postBuild"));
-  return {
-    entries: [...own.entries, ...applied.entries, ...postBuild],
-    componentEntries: components.entries,
-    files: [file, ...applied.files, ...components.files],
-  };
+  return [{ file: controller.file, leaves }, ...namedInputs(subject, index, leaves)];
 }
 
-function releaseOf({ source, body }: Controller): readonly [string, YamlNode] | undefined {
-  const node =
-    get(source, "helm", "releaseName") ??
-    get(source, "releaseName") ??
-    get(body, "metadata", "name") ??
-    get(body, "name");
-  return node && [textAt(node) ?? "", node];
-}
-
-function valueFilesOf(tree: Tree, controller: Controller): readonly string[] {
-  const { source, file, object } = controller;
-  const chart = tree.paths.join(folderOf(tree, controller) ?? tree.top, "Chart.yaml");
-  const listed = [
-    ...itemsAt(source, "helm", "valueFiles"),
-    ...itemsAt(source, "chart", "spec", "valuesFiles"),
-    ...itemsAt(source, "values"),
-    ...itemsAt(source, "secrets"),
+/** The values that a controller gives to a chart of the repository. */
+function chartValuesOf(tree: Tree, controller: Controller): readonly Input[] {
+  const { source, file, environment } = controller;
+  const helm = get(source, "helm") ?? source;
+  const keys = [
+    "values",
+    "valuesObject",
+    "valueFiles",
+    "valuesFrom",
+    "parameters",
+    "set",
+    "secrets",
   ];
-  return listed.flatMap((item) => {
-    const text = textAt(item) ?? "";
-    const isFromTop = /^[$/]/.test(text) || get(source, "chart", "spec") !== undefined;
-    if (isFromTop) return fromTop(tree, file, text.replace(/^\$[\w-]+\//, "")) ?? [];
-    return filesNamed(tree, object ? chart : file, text);
-  });
-}
-
-/** The values that a controller gives to a chart of the repository, in the order in which Helm gets them. */
-function withValues(tree: Tree, part: RoutePart, controller: Controller, weigh: Weigh): RoutePart {
-  const { source, object } = controller;
-  const holder = get(source, "helm") ?? source;
+  const leaves = [
+    ...keys.flatMap((key) => leavesIn(get(helm, key), [key])),
+    ...leavesIn(get(source, "chart", "spec", "valuesFiles"), ["valuesFiles"]),
+  ];
   const files = valueFilesOf(tree, controller);
-  const inline = ["values", "valuesObject", "parameters", "set"].flatMap((key) =>
-    leavesIn(get(holder, key)),
-  );
-  const values = [
-    ...files.flatMap((path) => leavesOfFile(tree, path)),
-    ...inline.filter(({ path }) => path.length > 0),
+  const words = wordsIn([file, ...files].map((path) => textOfFile(tree, path)));
+  return [
+    { file, leaves },
+    ...files.map((path) => valuesInput(tree, path)),
+    ...(environment?.files ?? []).map((path) => usedKeysInput(tree, path, words)),
   ];
-  const split = values.map((leaf) => ({
-    ...leaf,
-    path: leaf.path.flatMap((key) => key.split(".")),
+}
+
+/** Returns what decides where and whether a controller installs. No render shows that. */
+function surroundingsOf(tree: Tree, controller: Controller): readonly Input[] {
+  const { file, body, open, object } = controller;
+  const at = (...path: string[]) => leavesIn(get(body, ...path), path);
+  const isGenerated = object !== undefined && body !== object.node;
+  const leaves = [
+    // In an ApplicationSet, a parameter can change the cluster while the template stays.
+    ...(isGenerated ? at("spec", "destination") : at("spec", "destination", "namespace")),
+    ...at("spec", "targetNamespace"),
+    ...at("namespace"),
+    ...open,
+  ];
+  const inputs = [...Map.groupBy(leaves, (leaf) => tree.fileOf(leaf.at))].map(([file, leaves]) => ({
+    file,
+    leaves,
   }));
-  const [name, node] = releaseOf(controller) ?? [];
-  const rest = object
-    ? []
-    : leavesIn(withoutKeys(source, /^(?:name|chart|values|secrets|set|needs|version)$/));
-  const weighAll: Weigh = (path) =>
-    weigh(path) ?? (path.includes("milvus") ? keyWeight(path) : undefined);
-  return {
-    entries: [
-      ...part.entries,
-      ...inGroup("values", asValues(entriesOf(split, weighAll))),
-      ...(node ? [entryAt(["releaseName"], name ?? "", node.at, "unknown")] : []),
-      ...inGroup("values", entriesOf(rest)),
-    ],
-    files: [...part.files, ...files],
-    references: referencesIn(withoutKeys(source, /^(?!valuesFrom$)/)).map((one) => ({
-      ...one,
-      weigh: ([, ...path]) => weigh([...(one.target ?? []), ...path]),
-    })),
-  };
+  if (object === undefined) return [...inputs, ...optionInputs(tree, file, body)];
+
+  // If the object is a template of a chart, that chart's values and conditions decide what it says.
+  const chart = chartOfTemplate(tree, file);
+  if (chart === undefined) return inputs;
+  const words = wordsIn([textOfFile(tree, file)]);
+  const values = valuesFilesOf(tree, tree.paths.dirname(chart));
+  return [valuesInput(tree, file), ...values.map((path) => usedKeysInput(tree, path, words))];
+}
+
+/** Returns the namespace in which the route installs the deployment's objects. */
+function namespaceOf(
+  { tree, view, nodes, installation }: Subject,
+  inner: readonly Hop[],
+  isChart: boolean,
+): WrittenName | undefined {
+  // Such an object names the namespace of its release itself.
+  const object = installation?.object;
+  if (object && (isArgo(object) || get(object.node, "spec", "targetNamespace"))) return undefined;
+
+  const own = textAt(nodes[0], "metadata", "namespace") ?? resolvedOf(view?.place.namespace);
+  let namespace: WrittenName | undefined = own === undefined ? undefined : { text: own };
+  for (const step of inner) {
+    const [overriding, standard] = isController(step)
+      ? [get(step.body, "spec", "targetNamespace"), defaultNamespaceOf(step, isChart)]
+      : [get(tree.documents(step.file)[0], "namespace")];
+    namespace = nameAt(overriding) ?? namespace ?? nameAt(standard);
+  }
+  return namespace;
+}
+
+function defaultNamespaceOf({ body, object }: Controller, isChart: boolean): YamlNode | undefined {
+  if (object === undefined) return get(body, "namespace");
+  if (isArgo(object)) return get(body, "spec", "destination", "namespace");
+  return isChart ? get(body, "metadata", "namespace") : undefined;
+}
+
+function nameAt(node: YamlNode | undefined): WrittenName | undefined {
+  const text = textAt(node);
+  return text ? { text, at: node?.at } : undefined;
+}
+
+/** Helm uninstalls a release whose name changes. Argo CD only renders with the name, which a plain manifest ignores. */
+function usesReleaseName({ view }: Subject, { object }: Controller): boolean {
+  return view === undefined || view.target === "helm" || object === undefined || !isArgo(object);
+}
+
+function releaseOf({ source, body }: Controller): WrittenName | undefined {
+  const written = nameAt(get(source, "helm", "releaseName") ?? get(source, "releaseName"));
+  const name = nameAt(get(body, "metadata", "name") ?? get(body, "name"));
+  const prefix = textAt(source, "targetNamespace");
+  // By default, Flux puts the target namespace before the name.
+  return written ?? (name && prefix ? { ...name, text: `${prefix}-${name.text}` } : name);
+}
+
+/** Returns the words that may name an object from which a route takes values, variables or a replacement. */
+export function sourceNamesOf({ inputs }: InputsAndRoutes): readonly string[] {
+  const naming = /(?:values|substitute)From|\b(?:source|objref)\.name\b/;
+  return inputs
+    .flatMap(({ leaves }) => leaves)
+    .filter(({ path, value }) => naming.test(`${path.join(".")} ${value}`))
+    .flatMap(({ value }) => value.split(/[^\w.-]+/));
 }

@@ -4,11 +4,11 @@ import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { Installation } from "../../../view/kubernetes/embedded.ts";
 import { isKustomization } from "../../../view/kubernetes/kustomize.ts";
 import { isObject, objectsIn } from "../../../view/kubernetes/objects.ts";
+import { leavesIn } from "../../../view/leaves.ts";
 import { textAt, type YamlNode } from "../../../view/node.ts";
 import type { View, Workload } from "../../../view/view.ts";
 import { loadedBy, type Snapshot, sideOf, sourcesOf } from "../../changes/files/snapshot.ts";
 import type { Tree } from "../files/tree.ts";
-import { type ObjectReference, referencesIn } from "./references.ts";
 
 export interface Subject {
   readonly tree: Tree;
@@ -20,7 +20,6 @@ export interface Subject {
   readonly read: ReadonlySet<string>;
   /** What is written about Milvus and its stores: objects, values or services. */
   readonly nodes: readonly YamlNode[];
-  readonly references: readonly ObjectReference[];
   /** The workloads and stores that the files describe. It is missing if the files cannot be evaluated. */
   readonly view?: (View & { readonly folder: string }) | undefined;
   readonly installation?: Installation | undefined;
@@ -31,7 +30,7 @@ export interface Subject {
 }
 
 export function templateSubject(tree: Tree, main: string): Subject {
-  return { tree, main, format: "template", read: new Set(), nodes: [], references: [] };
+  return { tree, main, format: "template", read: new Set(), nodes: [] };
 }
 
 /** A hand-written deployment is one subject. A program has one for each folder into which it was built. */
@@ -48,9 +47,7 @@ export async function subjectsOf(tree: Tree, snapshot: Snapshot): Promise<readon
   if (resolved) return outputsOf(tree, snapshot, { tree, main, format, read, view });
   const installation = found?.release?.installation;
   const nodes = ownNodes(tree, main, view, installation);
-  const values = installation && view ? [view.root] : [];
-  const references = [...nodes, ...values].flatMap(referencesIn);
-  return [{ tree, main, format, read, view, installation, nodes, references }];
+  return [{ tree, main, format, read, view, installation, nodes }];
 }
 
 function ownNodes(
@@ -70,7 +67,7 @@ function ownNodes(
   const running =
     view.target === "operator" ? [view.root] : servers.flatMap(({ node }) => node ?? []);
   const names = [
-    ...running.flatMap(referencesIn).map(({ name }) => name),
+    ...running.flatMap((node) => leavesIn(node)).map(({ value }) => value),
     ...servers.flatMap(({ hosts }) => hosts),
   ];
   const named = objectsIn(view.files.filter((file) => !isKustomization(file))).filter((object) =>
@@ -92,7 +89,7 @@ export function hostOfAddress(address: View["milvus"]): string {
   return text.replace(/:[^:]*$/, "");
 }
 
-type ProgramSubject = Omit<Subject, "nodes" | "references">;
+type ProgramSubject = Omit<Subject, "nodes">;
 
 /** Returns a subject for each output folder: that of `out`, and each one whose files' headers name this program. */
 function outputsOf(tree: Tree, snapshot: Snapshot, program: ProgramSubject): readonly Subject[] {
@@ -114,7 +111,6 @@ function outputsOf(tree: Tree, snapshot: Snapshot, program: ProgramSubject): rea
       source,
     emitted,
     nodes,
-    references: nodes.flatMap(referencesIn),
   });
   const generated = snapshot.files.flatMap((file) => ("documents" in file ? file.documents : []));
   const folders = Map.groupBy(others, ({ path }) => tree.paths.dirname(path));

@@ -1,50 +1,25 @@
-/** Makes an input (see input.ts) of each Terraform block that installs Milvus, once for each call of its module. */
+/** Makes inputs (see input.ts) of the Terraform blocks that install Milvus, and of what they name. Nothing is evaluated. */
 
-import { leavesIn } from "../../../view/leaves.ts";
-import { textAt, type YamlNode } from "../../../view/node.ts";
-import { keyWeight, minWeight, type Weight } from "../../changes/harmless.ts";
-import {
-  entriesOf,
-  entryAt,
-  fileInput,
-  filesNamed,
-  type Input,
-  type InputEntry,
-  withoutKeys,
-} from "./input.ts";
+import { type Leaf, leavesIn } from "../../../view/leaves.ts";
+import { entriesAt, textAt, type YamlNode } from "../../../view/node.ts";
+import type { Tree } from "../files/tree.ts";
+import { filesNamed, type Input, valuesInput, wordsIn } from "./input.ts";
 import { chartAround } from "./neighbourhood.ts";
-import { weighRelease } from "./releases.ts";
 import type { Subject } from "./subject.ts";
-import { type Block, namesMilvus, textOf } from "./templates.ts";
-import {
-  blocksIn,
-  blocksOf,
-  filesOfModule,
-  instancesOf,
-  type ModuleInstance,
-  withDefinitions,
-} from "./terraform-modules.ts";
-import { usesIn } from "./variables.ts";
+import { namesMilvus, textOf } from "./templates.ts";
 
-export function terraformInputs(subject: Subject): readonly Input[] {
-  const { tree, main } = subject;
-  const chart = chartAround(tree, main);
-  const own = chart ? [main, tree.paths.dirname(chart)] : [main];
-  const words = own.map((path) => tree.paths.basename(path));
-  return tree.landmarks.terraform.flatMap(({ name, text }) => {
-    const file = tree.absolute(name);
-    if (file !== main && !words.some((word) => text.includes(word))) return [];
-    const blocks = blocksIn(tree, file).filter(({ path }) =>
-      /^(?:resource|module)\./.test(path[0] ?? ""),
-    );
-    const users = blocks.filter(({ node }) =>
-      pathsIn(node).some((path) => own.includes(tree.beside(file, path))),
-    );
-    if (file !== main && users.length === 0) return [];
-    return blocks
-      .filter((block) => users.includes(block) || installsMilvus(block))
-      .flatMap((block) => blockInputs(subject, file, block));
-  });
+export interface Block {
+  readonly file: string;
+  /** Such as `resource.helm_release.milvus`. */
+  readonly name: string;
+  readonly node: YamlNode;
+}
+
+export function blocksIn(tree: Tree, file: string): readonly Block[] {
+  return tree
+    .documents(file)
+    .flatMap((document) => entriesAt(document))
+    .flatMap(([name, node]) => (node.items ?? [node]).map((one) => ({ file, name, node: one })));
 }
 
 export function installsMilvus({ node }: Block): boolean {
@@ -54,6 +29,25 @@ export function installsMilvus({ node }: Block): boolean {
   );
 }
 
+/** Returns the blocks that are the deployment, or that name its values or its chart. */
+export function installingBlocks({ tree, main }: Subject): readonly Block[] {
+  const chart = chartAround(tree, main);
+  const own = chart ? [main, tree.paths.dirname(chart)] : [main];
+  const words = own.map((path) => tree.paths.basename(path));
+  return tree.landmarks.terraform.flatMap(({ name, text }) => {
+    const file = tree.absolute(name);
+    if (file !== main && !words.some((word) => text.includes(word))) return [];
+
+    return blocksIn(tree, file)
+      .filter((block) => /^(?:resource|module)\./.test(block.name))
+      .filter(
+        (block) =>
+          (file === main && installsMilvus(block)) ||
+          pathsIn(block.node).some((path) => own.includes(tree.beside(file, path))),
+      );
+  });
+}
+
 /** Lists the strings of a block that may be paths, relative to the folder of the module. */
 function pathsIn(node: YamlNode): readonly string[] {
   return leavesIn(node)
@@ -61,81 +55,57 @@ function pathsIn(node: YamlNode): readonly string[] {
     .map((path) => path.replace(/^\$\{path\.\w+\}/, "."));
 }
 
-function blockInputs({ tree, read }: Subject, file: string, block: Block): readonly Input[] {
-  const address = block.name.replace(/^resource\./, "");
-  const named = [...new Set(pathsIn(block.node).flatMap((path) => filesNamed(tree, file, path)))];
-  const files = named.map((path) => fileInput(tree, path));
-  const uses = usesIn(files.flatMap(({ entries }) => entries));
-  const written = entriesOf(
-    leavesIn(block.node),
-    (path) =>
-      (path.length === 2 && path[0] === "values" && uses.get(path[1] ?? "")) || weighArgument(path),
-  ).map((entry) => ({ ...entry, path: [address, ...entry.path.filter((key) => key !== "set")] }));
-  const installations = instancesOf(tree, tree.paths.dirname(file)).map((module): Input => {
-    const chain = modulesFromRoot(module);
-    const calls = chain.flatMap(({ call }) => call ?? []);
-    const full = [...calls.map((call) => call.block.name), address].join(".");
-    const root = tree.idOf(chain[0]?.folder ?? "");
-    // Terraform destroys what a renamed block has made, unless a `moved` block names it.
-    const weight = tree.isOld || chain.some((one) => isMovedTo(one, full)) ? "silent" : "unknown";
-    const identity = entryAt(
-      [full],
-      calls.length > 0 ? `${root} ${full}` : full,
-      block.node.at,
-      weight,
-    );
-    const counts = calls.flatMap(({ block: { name, node }, caller }) =>
-      withDefinitions(
-        caller,
-        entriesOf(
-          leavesIn(withoutKeys(node, /^(?!(?:count|for_each|providers)$)/), [name], "call"),
-          () => "unknown",
-        ),
-      ),
-    );
-    return {
-      id: `terraform ${root} ${full}`,
-      files: [file, ...chain.flatMap(filesOfModule)],
-      entries: [
-        { ...identity, id: "address" },
-        ...counts,
-        ...withDefinitions(module, written),
-        ...chain.flatMap(providerOf),
-      ],
-      isInstance: true,
-      links: [{ from: "terraform", key: full, at: block.node.at }],
-    };
+export function terraformInputs(tree: Tree, installing: readonly Block[]): readonly Input[] {
+  const blocks = new Map(installing.map((block) => [block.node, block]));
+  // The loop also visits the blocks that it adds.
+  for (const block of blocks.values())
+    for (const other of blocksNamedBy(tree, block)) blocks.set(other.node, other);
+
+  const files = installing.flatMap(({ file, node }) =>
+    pathsIn(node).flatMap((path) => filesNamed(tree, file, path)),
+  );
+  return [
+    ...blocks.values().map((block) => ({ file: block.file, leaves: leavesOf(block) })),
+    ...files.map((path) => valuesInput(tree, path)),
+  ];
+}
+
+function leavesOf({ name, node }: Block): readonly Leaf[] {
+  return leavesIn(node, [name]).filter(
+    ({ path }) => !/^(?:description|depends_on)$/.test(path[1] ?? ""),
+  );
+}
+
+/** Returns the variables, locals and resources whose names a block has, and the calls and outputs of modules. */
+function blocksNamedBy(tree: Tree, block: Block): readonly Block[] {
+  const folder = tree.paths.dirname(block.file);
+  const words = wordsIn(leavesOf(block).map(({ value }) => value));
+  const isNamed = ({ name }: Block) =>
+    name === "provider.helm" || words.has(name.replace(/.*\./, ""));
+  const source = block.name.startsWith("module.") ? textAt(block.node, "source") : undefined;
+  const called = source && tree.beside(block.file, source);
+  const callsModule = ({ file, name, node }: Block) =>
+    name.startsWith("module.") && tree.beside(file, textAt(node, "source") ?? "/") === folder;
+
+  return tree.landmarks.terraform.flatMap(({ name, text }) => {
+    const file = tree.absolute(name);
+    if (tree.paths.dirname(file) === called)
+      return blocksIn(tree, file).filter((other) => other.name.startsWith("output."));
+
+    const isOfModule = file.endsWith(".tf")
+      ? tree.paths.dirname(file) === folder
+      : tree.isWithin(file, folder);
+    if (!isOfModule)
+      return text.includes(tree.paths.basename(folder))
+        ? blocksIn(tree, file).filter(callsModule)
+        : [];
+
+    return blocksIn(tree, file)
+      .flatMap((other) =>
+        other.name === "locals"
+          ? entriesAt(other.node).map(([key, node]) => ({ file, name: `local.${key}`, node }))
+          : other,
+      )
+      .filter(isNamed);
   });
-  return [...installations, ...files.filter((one) => !read.has(one.files[0] ?? ""))];
-}
-
-function modulesFromRoot(module: ModuleInstance): readonly ModuleInstance[] {
-  return module.call ? [...modulesFromRoot(module.call.caller), module] : [module];
-}
-
-/** Tells whether a `moved` block leads to the address. One in an unchanged file is about an earlier rename. */
-function isMovedTo(module: ModuleInstance, address: string): boolean {
-  const { tree } = module;
-  return blocksOf(module, "moved").some(
-    (node) =>
-      tree.changed.has(tree.fileOf(node.at)) && `.${address}.`.includes(`.${textAt(node, "to")}.`),
-  );
-}
-
-/** Weighs the Helm provider's settings. Only a context clearly selects another cluster, so the rest is harmless. */
-function providerOf(module: ModuleInstance): readonly InputEntry[] {
-  const leaves = blocksOf(module, "provider.helm").flatMap((node) =>
-    leavesIn(node, ["provider", "helm"]),
-  );
-  const entries = entriesOf(leaves, (path) =>
-    /context/.test(path.at(-1) ?? "") ? "unknown" : minWeight("harmless", keyWeight(path)),
-  );
-  return withDefinitions(module, entries);
-}
-
-/** Weighs an argument of a block. The keys in a `set` block count as they do in a values file. */
-function weighArgument(path: readonly string[]): Weight {
-  const [first = ""] = path;
-  if (/^(?:depends_on|lifecycle|timeouts|tags)$/.test(first)) return "silent";
-  return path.length === 1 ? weighRelease(path) : keyWeight(path);
 }

@@ -3,9 +3,8 @@ import { chartFor, chartNamed } from "../../../catalog/charts/index.ts";
 import { stableVersion } from "../../../catalog/version.ts";
 import type { Leaf } from "../../../view/leaves.ts";
 import { flagAt } from "../../../view/node.ts";
-import { keyWeight } from "../../changes/harmless.ts";
 import type { Tree } from "../files/tree.ts";
-import { entriesOf, fileInput, type Input, leavesOfFile } from "./input.ts";
+import { type Input, leavesOfFile, valuesInput } from "./input.ts";
 import type { Subject } from "./subject.ts";
 
 export function valuesInputs(subject: Subject): readonly Input[] {
@@ -32,7 +31,7 @@ export function valuesInputs(subject: Subject): readonly Input[] {
   const all = emitted ? others : [main, ...others];
   const changed = (paths: readonly string[]) => paths.filter((path) => tree.changed.has(path));
   return [
-    ...changed(others).map((path) => fileInput(tree, path)),
+    ...changed(others).map((path) => valuesInput(tree, path)),
     ...changed(all).map((path) => dormantInput(tree, path, [main, ...others])),
   ];
 }
@@ -57,13 +56,12 @@ function setsChartKeys(leaves: readonly Leaf[]): boolean {
 function dormantInput(tree: Tree, path: string, all: readonly string[]): Input {
   const isOn = (file: string, section: string) =>
     flagAt(tree.documents(file)[0], section, "enabled") === true;
-  const entries = entriesOf(leavesOfFile(tree, path), (keys) => {
-    const [section = "", key] = keys;
+  const leaves = leavesOfFile(tree, path).filter(({ path: [section = "", key] }) => {
     const isDormant =
       key !== "enabled" && !isOn(path, section) && all.some((file) => isOn(file, section));
-    return isDormant && section.startsWith("external") ? keyWeight(keys) : undefined;
+    return isDormant && section.startsWith("external");
   });
-  return { id: `dormant ${tree.idOf(path)}`, files: [], entries };
+  return { file: path, leaves };
 }
 
 /** The YAML files of a chart's folder, and of subfolders such as envs/. */

@@ -30,7 +30,7 @@ export function chartJob(side: RenderSide, folder: string, root: RenderArguments
     const entry = path.includes("://")
       ? copy.follow(folder, path, "a values file")
       : copy.find(paths.join(folder, path), "a values file");
-    if (entry?.kind !== "file") return [];
+    if (entry?.kind !== "file" || root.areFilesInline) return [];
     // The file is renamed in the copy, because Helm would split its real name at a comma.
     copy.add(entry, `values-${index}.yaml`);
     return `--values=values-${index}.yaml`;

@@ -7,13 +7,11 @@ const standard = "the default has the same value";
 const application = "it concerns only the application";
 const timing = "it only decides when the tool acts";
 const otherSource = "the chart keeps its name and version, and `diff` names the file";
-const patchRelease = "a later patch release reads the same disks, and `diff` names the file";
 
 /** A pattern matches the whole title of an edit. */
 export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reason: string])[]>> = {
   ansible: [
     [/\w+ playbook.yaml 0.tasks.0.name/, "the name of a task is only printed"],
-    [/\w+ playbook.yaml .*chart_repo_url/, otherSource],
     [/add playbook.yaml .*values.(minio.)?novel/, unread],
   ],
   "application-set": [
@@ -51,49 +49,29 @@ export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reaso
   ],
   "compose-apart": [
     [/delete milvus\/compose.yaml networks.stores.name/, standard],
-    [/change stores\/compose.yaml services.\w+.image/, patchRelease],
     [/add \w+\/compose.yaml (services.|networks.|networks.default.)?novel/, refused],
   ],
   flux: [
     [/change \S+ apiVersion/, version],
     [/\w+ \S+ spec.(interval|upgrade.remediation.retries)/, timing],
     [/delete cluster\/search.yaml spec.prune/, refused],
-    [/add cluster\/search.yaml spec.postBuild.(substitute.)?novel/, unread],
     [
       /\w+ search\/release.yaml metadata.labels.\w+/,
       "the labels of the HelmRelease do not reach Milvus",
     ],
     [/delete search\/release.yaml spec.releaseName/, standard],
-    [/add search\/stores.yaml (metadata.|data.)?novel/, unread],
   ],
   helmfile: [
     [/\w+ helmfile.yaml repositories.0.\w+/, otherSource],
     [/add helmfile.yaml environments.(default.|default.values.0.)?novel/, unread],
     [/\w+ helmfile.yaml releases.1.\w+/, "it is another release"],
   ],
-  k3s: [
-    [/\w+ chart.yaml apiVersion/, version],
-    [/\w+ chart.yaml spec.repo/, otherSource],
-  ],
+  k3s: [[/\w+ chart.yaml apiVersion/, version]],
   kustomize: [
-    [/change prod\/kustomization.yaml images.0.newTag/, patchRelease],
     [/\w+ (base\/milvus|stores\/prefix|stores\/kustomization).yaml apiVersion/, version],
     [/\w+ base\/web.yaml.*|\w+ base\/kustomization.yaml resources.1/, application],
     [/\w+ prod\/kustomization.yaml images.1.\w+/, application],
-    [
-      /\w+ prod\/kustomization.yaml labels.0.pairs.\w+/,
-      "these labels are in no selector, and `diff` names the file",
-    ],
-    [/delete prod\/kustomization.yaml patches.0.target.kind/, "the patch still reaches Milvus"],
-    [
-      /add \w+\/kustomization.yaml (labels.0|configMapGenerator.0|patches.0|patches.0.target).novel/,
-      refused,
-    ],
     [/\w+ stores\/(kustomization|prefix).yaml (kind|metadata.name)/, refused],
-  ],
-  "kustomize-manifests": [
-    [/add \w+\/kustomization.yaml (configMapGenerator|patches).0.novel/, refused],
-    [/\w+ prod\/etcd.yaml (apiVersion|kind|metadata.name)/, refused],
   ],
   manifests: [[/delete milvus.yaml Deployment:spec.replicas/, standard]],
   operator: [
@@ -101,8 +79,7 @@ export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reaso
     [/delete milvus.yaml spec.components.standalone.replicas/, standard],
   ],
   "own-chart": [
-    [/change templates\/vectors.yaml image: milvusdb.*/, patchRelease],
-    [/\w+ Chart.yaml (apiVersion|version|novel)/, "no template reads it"],
+    [/\w+ Chart.yaml (apiVersion|name|version|novel)/, "no template reads it"],
     [/add values.yaml (vectors.)?novel/, unread],
     [/\w+ values.yaml web.\w+/, application],
   ],
@@ -111,14 +88,9 @@ export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reaso
       /\w+ Chart.yaml (apiVersion|name|version|novel)/,
       "Milvus' objects are named after the release and its own chart",
     ],
-    [/\w+ Chart.yaml dependencies.0.repository/, otherSource],
     [/add values(-prod)?.yaml milvus.(minio|cluster|pulsarv3).novel/, unread],
     [/add values(-prod)?.yaml (search.|milvus.)?novel/, unread],
     [/\w+ values.yaml web.\w+/, application],
-  ],
-  terraform: [
-    [/\w+ main.tf repository = .*/, otherSource],
-    [/change main.tf version = .*/, "a later patch of the chart deploys the same series of Milvus"],
   ],
   values: [[/delete values.yaml etcd.persistence.size/, standard]],
 };
