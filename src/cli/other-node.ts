@@ -1,6 +1,6 @@
 /**
- * Continues under a newer Node.js on the PATH. pre-commit puts the first `nodejs` that it finds in front of `node`, and on
- * Debian that is the distribution's old one. Everything here must work on such an old version.
+ * Continues under a newer Node.js on the PATH. pre-commit puts the first `nodejs` that it finds in front of `node`,
+ * and on Debian that is the distribution's old one. Everything here must work on such an old version.
  */
 import { delimiter, isAbsolute, join } from "node:path";
 

@@ -96,7 +96,8 @@ export const check: Command = {
       value: "RISK",
       choices: ["data", "start"],
       summary:
-        "exit with code 1 on warnings about data loss (`data`, the default), or also startup and connection failures (`start`)",
+        "exit with code 1 on warnings about data loss (`data`, the default), " +
+        "or also startup and connection failures (`start`)",
     },
     {
       name: "against",

@@ -24,7 +24,9 @@ export const failOnOption: Option = {
   isList: true,
   choices: limits,
   aliases: printedRanks,
-  summary: `exit with 1 if a change has at least this impact (${failures.join(", ")}), puts data at risk or couldn't be checked (unchecked), or opens access (access)`,
+  summary:
+    `exit with 1 if a change has at least this impact (${failures.join(", ")}), ` +
+    "puts data at risk or couldn't be checked (unchecked), or opens access (access)",
 };
 
 export function limitsOf(call: Call): readonly Limit[] {

@@ -123,7 +123,7 @@ export function isAtLeastRank(rank: Rank, least: Rank): boolean {
   return ranks.indexOf(rank) >= ranks.indexOf(least);
 }
 
-/** A value of `--fail-on`: the mildest rank that fails, any change that opens access, or `data` and what wasn't checked. */
+/** A value of `--fail-on`: the mildest rank that fails, a change that opens access, or `data` and unchecked ones. */
 export type Limit = Rank | "access" | "unchecked";
 
 /**

@@ -85,7 +85,7 @@ function isAboutMilvus({ id, text }: FileText): boolean {
   );
 }
 
-/** Returns `own` with the files next to them, the stores and objects that they may use, and with all that installs any of them. */
+/** Returns `own`, the files next to them, the stores and objects that they may use, and all that installs these. */
 function listNearFiles(
   own: readonly FileText[],
   referrers: readonly FileText[],
@@ -193,8 +193,9 @@ function createSettingsTest(near: readonly FileText[]): (file: FileText) => bool
   };
 }
 
-const namedKind =
-  /\bkind["']?: *["']?(?:ConfigMap|\w*Secret|PersistentVolume|Namespace|\w+Repository|HelmChart|Service|Endpoint)|Generator:/;
+const namedKinds =
+  "ConfigMap|\\w*Secret|PersistentVolume|Namespace|\\w+Repository|HelmChart|Service|Endpoint";
+const namedKind = new RegExp(`\\bkind["']?: *["']?(?:${namedKinds})|Generator:`);
 
 /** Whether a file has a ConfigMap or a similar object, and one of its names is among `words`. */
 function definesAny({ text }: FileText, words: () => ReadonlySet<string>): boolean {

@@ -1,4 +1,4 @@
-/** Lets a hook pass a commit that has nothing to do with Milvus, without parsing any YAML. Each doubt means more work. */
+/** Lets a hook pass a commit that has nothing to do with Milvus, without parsing YAML. In doubt, it runs in full. */
 import { isUnborn } from "../../base/host/git.ts";
 import { trackedChanges } from "../../base/host/git-changes.ts";
 import { askGit, recordsIn, withoutMonitor } from "../../base/host/git-command.ts";

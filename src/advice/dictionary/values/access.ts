@@ -95,7 +95,9 @@ export const accessRows: readonly ValueRow[] = [
     words: "expose",
     when: /^(?:client |proxy )?(?:public|external|all|anywhere|on)$/,
     write: "expose client 19530",
-    note: "This opens the port to other hosts, so turn on `authorization` too. Clients outside Kubernetes also need `target k8s { service load-balancer }`.",
+    note:
+      "This opens the port to other hosts, so turn on `authorization` too. " +
+      "Clients outside Kubernetes also need `target k8s { service load-balancer }`.",
   },
   {
     words: "expose",

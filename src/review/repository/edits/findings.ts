@@ -1,7 +1,7 @@
 /**
  * Adds findings to each deployment for the edits of its inputs, such as overlays and values files. If Helm or Kustomize
- * has rendered an edit, the findings come from its output. Otherwise the edit gets an `unexplained-change`, which `diff`
- * reports as not checked.
+ * has rendered an edit, the findings come from its output. Otherwise the edit gets an `unexplained-change`, which
+ * `diff` reports as not checked.
  */
 
 import { uniqueNotices } from "../../../base/diagnostics/notice.ts";

@@ -1,4 +1,4 @@
-/** Collects the inputs and routes (see input.ts) of a subject, which is the old or the new version of one deployment. */
+/** Collects the inputs and routes (see input.ts) of a subject, which is the old or new version of a deployment. */
 
 import { readStamp } from "../../../../targets/shared/stamp.ts";
 import type { ChangedFile } from "../../../base/host/host.ts";

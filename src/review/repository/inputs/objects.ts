@@ -1,4 +1,4 @@
-/** Makes inputs (see input.ts) of what a deployment names in other files: ConfigMaps, PVCs, data stores and the like. */
+/** Makes inputs (see input.ts) of what a deployment names in other files, such as ConfigMaps and data stores. */
 
 import { deploysMilvus } from "../../../view/find/signs.ts";
 import { isObject } from "../../../view/kubernetes/objects.ts";

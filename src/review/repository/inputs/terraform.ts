@@ -1,4 +1,4 @@
-/** Makes inputs (see input.ts) of the Terraform blocks that install Milvus, and of what they name. Nothing is evaluated. */
+/** Makes inputs of the Terraform blocks that install Milvus, and of what they name. Nothing is evaluated. */
 
 import { type Leaf, leavesIn } from "../../../view/leaves.ts";
 import { entriesAt, textAt, type YamlNode } from "../../../view/node.ts";
