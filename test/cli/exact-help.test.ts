@@ -14,7 +14,6 @@ async function fixed(text: string): Promise<string | undefined> {
 }
 
 test.each([
-  ["standalone", "expose 19530", "expose client 19530"],
   ["standalone", "memory 8GB", "roles { memory 8Gi }"],
   ["standalone", "log-level debug", "config { log.level debug }"],
   ["standalone", "target kubernetes { }", "target k8s { }"],
@@ -30,6 +29,7 @@ test.each([
 
 test.each([
   ["invents a folder", "standalone", "backup daily"],
+  ["chooses an address", "standalone", "expose 19531"],
   ["has a placeholder", "standalone", "auth on"],
   ["chooses a role", "distributed", "replicas 3"],
   ["applies to every role", "distributed", "memory 8GB"],

@@ -329,7 +329,7 @@ test.each([
   const files = { ...side("old", "canary-a"), ...side("new", "canary-b") };
   const compared = await milvusc(["diff", "old", "new", "--no-render"], { files });
   const checked = await milvusc(["check", "new"], { files });
-  expect(compared.output).toContain("data at risk");
+  expect(compared.output).toContain(deployment === release ? "not checked: " : "data at risk");
   expect(compared.output + compared.errors + checked.errors).not.toContain("canary");
 });
 

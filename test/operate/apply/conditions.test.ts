@@ -2,8 +2,12 @@
 import { describe, expect, test } from "vitest";
 import { program, World } from "./world.ts";
 
-const install = (target, statements = "", options = {}) =>
-  World.installed(program(target, statements, options), 3600);
+/** Returns a cluster that has been running for an hour. */
+async function install(target, statements = "", options = {}) {
+  const world = await World.installed(program(target, statements, options));
+  world.time += 3600;
+  return world;
+}
 
 async function readStatus(world) {
   const status = JSON.parse((await world.status(["--format=json"])).output);

@@ -24,7 +24,7 @@ test.each(["docker.io/milvusdb/milvus:v2.6.27", "m.example.com/milvusdb/milvus:v
   },
 );
 
-test("another registry for an image without a version puts the data at risk", async () => {
+test("another registry for an image without a version is not checked", async () => {
   const output = await compared("milvusdb/milvus:latest", "m.example.com/milvusdb/milvus:latest");
-  expect(output).toContain("data at risk");
+  expect(output).toContain("not checked: b.yaml: the Milvus image will change");
 });

@@ -129,7 +129,8 @@ describe("who can connect", () => {
 
   test("an override file can publish the client port", async () => {
     const files = {
-      "compose.override.yaml": 'services: { standalone: { ports: ["19530:19530"] } }',
+      "compose.override.yaml":
+        'services: { standalone: { ports: ["19530:19530"], networks: [default] } }',
     };
     const { errors } = await run("expose client off", "build --target compose --out .", files);
     expect(linesWith("Connect:", errors)).toMatchSnapshot();
