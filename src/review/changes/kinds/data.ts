@@ -6,7 +6,7 @@
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isAtLeast } from "../../../catalog/version.ts";
 import type { IrPath } from "../../../ir/origins.ts";
-import { changedNames, isSameDisk } from "../../../view/compare-stores.ts";
+import { changedNames, isDiskOff, isSameDisk } from "../../../view/compare-stores.ts";
 import { isSameResolved } from "../../../view/value.ts";
 import {
   type Disk,
@@ -42,6 +42,10 @@ const keyPrefixesByStore: Readonly<Record<StoreChange["kind"], readonly IrPath[]
   ],
 };
 
+const onlyInContainer =
+  "The old data has no disk, so it only exists inside its container. Once that container is " +
+  "replaced, reverting the change won't bring the data back.";
+
 /** Reports that the `wanted` store is replaced by another. `more` adds to the fields of the result. */
 function findMovedStores(
   comparison: Comparison,
@@ -52,7 +56,7 @@ function findMovedStores(
   return found.map((change) => {
     const { kind, before, after } = change;
     const isSameStore = before.product === after.product && before.members === after.members;
-    const why = resizingRisk(change, comparison);
+    const why = isDiskOff(before) ? onlyInContainer : resizingRisk(change, comparison);
     const [name = ""] = changedNames(before, after);
     return {
       subjects: topic(contentsOf(before)),
