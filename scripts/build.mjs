@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { brotliCompressSync, constants } from "node:zlib";
+import { constants, zstdCompressSync } from "node:zlib";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 import { bundleInChunks } from "./chunks.mjs";
@@ -55,7 +55,7 @@ const sources = await bundleInChunks({
   ...program,
   entry: "src/cli/main.ts",
   scripts,
-  // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
+  // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds the source's in the map.
   // The wheel has no map, so it keeps them.
   minify: !process.argv.includes("--keep-names"),
   sourcesContent: false,
@@ -104,10 +104,10 @@ execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "-p", "script
 writeTypes(`${types}/src/index.d.ts`);
 rmSync(types, { recursive: true });
 
-/** The map is the largest file of the package, and only a crash reads it. The highest quality would slow the build. */
+/** The maps are a third of the package, and only a crash reads them. The highest level would slow the build. */
 function compress(file) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
-  writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file), { params }));
+  const params = { [constants.ZSTD_c_compressionLevel]: 17 };
+  writeFileSync(`${file}.zst`, zstdCompressSync(readFileSync(file), { params }));
   rmSync(file);
 }
 

@@ -32,7 +32,7 @@ beforeEach(() => {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { mode: 0o755 });
   }
-  for (const file of readdirSync(built).filter((name) => /\.(?:js|json|br)$/.test(name)))
+  for (const file of readdirSync(built).filter((name) => /\.(?:js|json|zst)$/.test(name)))
     cpSync(join(built, file), join(dist, file));
 });
 
@@ -129,7 +129,7 @@ describe("the stack of a crash", () => {
   });
 
   test("has those of the bundle if the map is missing", () => {
-    rmSync(join(dist, "program.js.map.br"));
+    rmSync(join(dist, "program.js.map.zst"));
     expect(crash(inCompiler)).toMatch(/TypeError.*\n +at .*program\.js:\d+/);
   });
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
-import { brotliDecompressSync } from "node:zlib";
+import { zstdDecompressSync } from "node:zlib";
 import { oncePerText } from "../text/once.ts";
 
 /** `at NAME (PATH:LINE:COLUMN)`. An anonymous function has neither the name nor the parentheses. */
@@ -36,7 +36,7 @@ export function sourceStack(stack: string): string {
 }
 
 function readBundle(path: string): Bundle {
-  const json = brotliDecompressSync(readFileSync(`${path}.map.br`)).toString();
+  const json = zstdDecompressSync(readFileSync(`${path}.map.zst`)).toString();
   return { lines: readFileSync(path, "utf8").split("\n"), map: new SourceMap(JSON.parse(json)) };
 }
 
