@@ -5,7 +5,9 @@ import { judgedServices } from "../view-queries.ts";
 
 export const unreachablePortInYaml = defineYamlCheck(unreachablePort, {
   via: "view",
-  help: "Add the service to a network that isn't internal, or remove `ports`.",
+  help:
+    "Add the service to a network that isn't internal, or remove `ports`. On such a network, other hosts " +
+    "can reach a port unless it starts with `127.0.0.1:`.",
   examples: {
     wrong: withNetwork(true),
     right: withNetwork(false),
@@ -28,5 +30,6 @@ export const unreachablePortInYaml = defineYamlCheck(unreachablePort, {
 });
 
 function withNetwork(isInternal: boolean): string {
-  return `${yamlOf({ standalone: "ports: [19530:19530]" })}networks:\n  default: { internal: ${isInternal} }\n`;
+  const services = yamlOf({ standalone: "ports: [127.0.0.1:19530:19530]" });
+  return `${services}networks:\n  default: { internal: ${isInternal} }\n`;
 }
