@@ -62,14 +62,7 @@ test.each([
     "    extra_hosts: [meta:192.0.2.1]\n    ports:",
   ],
   ["a link to another server", linked, "links: []", "links: [other:meta]"],
-  [
-    "MinIO's own file of variables",
-    compose,
-    "[objects:/minio_data]",
-    "[objects:/minio_data, ./m.env:/m.env]\n    environment: [MINIO_CONFIG_ENV_FILE=/m.env]",
-  ],
   ["a command of a sub-chart", values("etcd", "args: []"), "[]", "[--data-dir=/x]"],
-  ["another configuration folder", compose, "- MINIO", "- MILVUSCONF=/x\n      - MINIO"],
   ["another machine behind a name", pinned, "192.0.2.1", "192.0.2.2"],
   [
     "other numbers of the claims",
@@ -79,6 +72,19 @@ test.each([
   ],
 ])("%s puts data at risk", async (_, text, from, to) => {
   expect(await rankOf(text, text.replace(from, to))).toBe("data");
+});
+
+test.each([
+  [
+    "MinIO's own file of variables",
+    compose,
+    "[objects:/minio_data]",
+    "[objects:/minio_data, ./m.env:/m.env]\n    environment: [MINIO_CONFIG_ENV_FILE=/m.env]",
+  ],
+  ["another configuration folder", compose, "- MINIO", "- MILVUSCONF=/x\n      - MINIO"],
+])("%s is not checked", async (_, text, from, to) => {
+  const { differences } = await diff(file(text), file(text.replace(from, to)), place);
+  expect(differences[0].unchecked).toContainEqual(expect.objectContaining({ rank: "data" }));
 });
 
 test("another nameOverride changes the selectors, which Kubernetes refuses", async () => {

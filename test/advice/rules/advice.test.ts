@@ -18,7 +18,6 @@ const withoutData = {
   "unexpanded-variable": "no store answers at the old address",
   "unknown-host": "no store answers at the old address",
   "invalid-bucket-name": "no bucket has the old name",
-  "hidden-config": "Milvus exits at once",
   "wrong-config-folder": "Milvus exits without its milvus.yaml",
   "conflicting-mount": "`build` refuses the program",
   "conflicting-variable": "`build` refuses the program",
