@@ -24,7 +24,7 @@ import { contentsOf } from "../stores.ts";
 import { allData, dataOf, labelOf, topic } from "../subject.ts";
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
-import { describeMove } from "./moves.ts";
+import { describeMove, onlyInContainer } from "./moves.ts";
 import { describeReplacement } from "./outage.ts";
 import { explainIgnoredTenant } from "./pulsar-tenant.ts";
 import { valuesThatKeepQueue } from "./queue-values.ts";
@@ -41,10 +41,6 @@ const keyPrefixesByStore: Readonly<Record<StoreChange["kind"], readonly IrPath[]
     ["configuration", "pulsar."],
   ],
 };
-
-const onlyInContainer =
-  "The old data has no disk, so it only exists inside its container. Once that container is " +
-  "replaced, reverting the change won't bring the data back.";
 
 /** Reports that the `wanted` store is replaced by another. `more` adds to the fields of the result. */
 function findMovedStores(

@@ -57,3 +57,7 @@ function describeCause(before: Store, after: Store): string {
 export function diskWord({ kind }: Disk): string {
   return kind === "claim" ? "PVC" : kind;
 }
+
+export const onlyInContainer =
+  "The old data has no disk, so it only exists inside its container. Once that container is " +
+  "replaced, reverting the change won't bring the data back.";
