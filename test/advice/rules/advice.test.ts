@@ -18,6 +18,7 @@ const withoutData = {
   "unexpanded-variable": "no store answers at the old address",
   "unknown-host": "no store answers at the old address",
   "invalid-bucket-name": "no bucket has the old name",
+  "hidden-config": "Milvus exits at once",
   "wrong-config-folder": "Milvus exits without its milvus.yaml",
   "conflicting-mount": "`build` refuses the program",
   "conflicting-variable": "`build` refuses the program",
@@ -82,7 +83,7 @@ async function follow({ name, before, after, environment, findings, finding }) {
     diagnostics.filter(({ severity }) => severity === "error"),
     title,
   ).toEqual([]);
-  const changes = differences.flatMap(({ changes }) => changes);
+  const changes = differences.flatMap(({ changes, unchecked = [] }) => [...changes, ...unchecked]);
   return changes.filter(({ rank }) => rank === "data").map(({ message }) => `${message}, ${title}`);
 }
 
