@@ -1,5 +1,5 @@
 /** The Milvus Helm chart: which chart version deploys a Milvus version, and which values it reads. */
-import { compareVersions, isAtLeast, lineName, lineOf } from "../version.ts";
+import { compareVersions, isAtLeast, lineOf } from "../version.ts";
 import { getReleasesText, getSectionTexts } from "./texts.ts";
 
 /**
@@ -89,13 +89,6 @@ export function chartNamed(version: string): Chart {
       return typeof found === "object" || found === undefined ? undefined : found;
     },
   };
-}
-
-/** The release series of Milvus that a chart deploys by default. It can change with a patch release of the chart. */
-export function seriesOfChart(version: string): string | undefined {
-  const [, milvus] =
-    readReleases().findLast(([chart]) => compareVersions(chart, version) <= 0) ?? [];
-  return milvus && lineName(milvus);
 }
 
 /** Whether the values of exactly this chart version are known. */

@@ -14,14 +14,6 @@ import { lines } from "../../catalog/version.ts";
 export const weights = ["silent", "harmless", "unknown"] as const;
 export type Weight = (typeof weights)[number];
 
-export function minWeight(one: Weight, other: Weight): Weight {
-  return weights.indexOf(one) < weights.indexOf(other) ? one : other;
-}
-
-export function maxWeight(one: Weight, other: Weight): Weight {
-  return minWeight(one, other) === one ? other : one;
-}
-
 /** Keys are compared in lower case and without `-` and `_`, so that one spelling serves YAML, flags and Terraform. */
 function pattern(before: string, words: string, after: string): RegExp {
   return new RegExp(`${before}(?:${words.trim().split(/\s+/).join("|")})${after}`);
