@@ -113,7 +113,10 @@ export interface BuildOptions extends CheckOptions {
   readonly targets: readonly string[];
   /** Generates files only for this cluster. */
   readonly cluster?: string | undefined;
-  /** `stream` returns one text per cluster and target, to pipe into `kubectl` or `docker compose`. Default: `files`. */
+  /**
+   * `stream` returns one text per cluster and target, to pipe into `kubectl`, `helm` or `docker compose`. If the
+   * cluster needs a file that this text can't contain, that file follows it. Default: `files`.
+   */
   readonly form?: "stream" | "files" | undefined;
   /** @internal */
   readonly sourceOf?: ((resolved: Resolved) => string) | undefined;

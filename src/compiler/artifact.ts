@@ -78,7 +78,6 @@ export type Artifact =
       /** Comment lines at the top of the file, without `#`. `printArtifact` adds the hash line. */
       readonly header: readonly string[];
       readonly documents: readonly Yaml[];
-      readonly leftOut?: OutputFile["leftOut"];
       /** For a main file: the lines that say how to install and run the cluster without milvusc. */
       readonly steps?: readonly string[];
     }
@@ -95,8 +94,6 @@ export interface OutputFile {
   /** Relative to the output folder, with forward slashes. */
   readonly path: string;
   readonly text: string;
-  /** For a stream: sentences that say what only `--out` writes. */
-  readonly leftOut?: string | undefined;
 }
 
 /** Prefix of the header line that records where the cluster's data is stored (src/ir/data-line.ts). */
@@ -109,7 +106,7 @@ export function yamlFile(
   path: string,
   header: readonly string[],
   documents: readonly Yaml[],
-  more: { readonly leftOut?: string | undefined; readonly steps?: readonly string[] } = {},
+  more: { readonly steps?: readonly string[] } = {},
 ): Artifact {
   return { kind: "yaml", path, header, documents, ...more };
 }

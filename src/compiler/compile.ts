@@ -179,7 +179,7 @@ export interface CheckPlan {
   readonly composeLimits?: Pick<Target, "supports"> | undefined;
   /** Checks every cluster as if it had this `environment`. */
   readonly checkAs?: Deployment["environment"] | undefined;
-  /** Only needed for programs with own values. */
+  /** Only needed for programs with own values or `variables`. */
   readonly checkMerged?: CheckMerged | undefined;
   /** The codes that only a comparison with earlier files reports. An `allow` for them does not count as unused. */
   readonly comparisonCodes?: readonly string[];
@@ -210,8 +210,7 @@ export function check(resolution: Resolution, plan: CheckPlan): Checked {
     if (assumesCompose && plan.composeLimits)
       for (const limit of limitsOf(plan.composeLimits, about))
         limits.push({ diagnostic: asAssumedLimit(limit), about, stopsBuild: isError(limit) });
-    if (about.deployment.ownValues && plan.checkMerged)
-      merged.set(about, plan.checkMerged(about, targets));
+    if (plan.checkMerged) merged.set(about, plan.checkMerged(about, targets));
   }
 
   const otherCodes = [

@@ -63,14 +63,15 @@ export interface Target extends TargetSummary {
   /** Returns what waits for what in the output, if that is more than the deployment asks for. */
   startDependencies?(input: Resolved): StartDependency[];
   /**
-   * Generates the output, main artifact first. `form` defaults to "files"; with "stream", only the main artifact is
-   * written. Must not throw once the deployment has passed the rules and `supports`.
+   * Generates the output, main artifact first. `form` defaults to "files"; with "stream", the main artifact is followed
+   * only by the files that the cluster needs and it can't contain. Must not throw once the deployment has passed the
+   * rules and `supports`.
    */
   emit(input: Resolved, form?: Form): readonly Artifact[];
   /** The form in which to read output that is not on the disk. By default, "files". */
   formToRead?(input: Resolved): Form;
-  /** Who reaches what with the files of this form, after own values and the application's files. */
-  reach(input: Resolved, form?: Form, project?: MergedProject): ReachTable;
+  /** Who reaches what with the generated files, after own values and the application's files. */
+  reach(input: Resolved, project?: MergedProject): ReachTable;
   /** The header's line on containers and memory, if the sum of the components is not true of this target. */
   size?(input: Resolved): string | undefined;
   /** The lines that end the steps of the main file, on what a ResourceQuota must allow. */

@@ -27,7 +27,7 @@ import type { UserVariable } from "./text.ts";
 export const compose: Target = {
   ...summary,
   ...composeLimits,
-  reach: (input, _form, project) => reachOf(layOut(input.deployment), project),
+  reach: (input, project) => reachOf(layOut(input.deployment), project),
   startDependencies,
   size,
   nextSteps,
@@ -43,7 +43,7 @@ export const compose: Target = {
     return [
       yamlFile("compose.yaml", header, [content], { steps: byHandLines(layout) }),
       ...scripts,
-      ...example(layout.secretVariables.used),
+      ...(form === "stream" ? [] : example(layout.secretVariables.used)),
       ...backupScript(layout),
       ...standbyScript(input.deployment, summary.name),
     ];

@@ -4,12 +4,12 @@ import { shellWord } from "../../src/base/text/shell.ts";
 import { chartName, chartRepository } from "../../src/catalog/charts/index.ts";
 import type { Form } from "../../src/compiler/target.ts";
 import { drainFields, drainSeconds, graceFields } from "../../src/ir/chart-patches.ts";
-import { gitOpsNames, gitOpsOf } from "../../src/ir/gitops.ts";
+import { gitOpsOf } from "../../src/ir/gitops.ts";
 import { passwordsOf } from "../../src/ir/own-values.ts";
 import { deploymentOf } from "../shared/charts/groups.ts";
 import { claimSteps, nameLines } from "../shared/charts/header.ts";
 import { type Installation, slotsOf } from "../shared/charts/installation.ts";
-import { describeStartScript, startScriptSteps } from "../shared/charts/start-script.ts";
+import { startScriptSteps } from "../shared/charts/start-script.ts";
 import { kubernetesHeader } from "../shared/kubernetes/header.ts";
 import { namespaceSteps, passwordsSecretOf } from "../shared/kubernetes/requirements.ts";
 import { passwordLines, passwordSteps } from "../shared/own-values/passwords.ts";
@@ -19,26 +19,7 @@ import { withRepeatedLogin } from "./stores.ts";
 export const valuesFile = "values.yaml";
 export const objectsFile = "network-policies.yaml";
 
-export function leftOut(layout: Installation, contents: string, form: Form): string | undefined {
-  const tool = gitOpsOf(layout.deployment, layout.target)?.tool;
-  const parts = [
-    describeStartScript(layout),
-    contents,
-    tool && `the files for ${gitOpsNames[tool]}`,
-  ].filter(Boolean);
-  if (form !== "stream" || parts.length === 0) return undefined;
-  return (
-    `This output is missing ${parts.join(", ")}, which Helm values can't include. To generate everything, run ` +
-    "`milvusc build --out FOLDER`."
-  );
-}
-
-/** `omission` says what standard output lacks. */
-export function valuesHeader(
-  layout: Installation,
-  omission: string | undefined,
-  form: Form,
-): readonly string[] {
+export function valuesHeader(layout: Installation, form: Form): readonly string[] {
   const { name, chart, namespace } = layout;
   return [
     // The values contain none of these, and readers of the file need them.
@@ -48,7 +29,6 @@ export function valuesHeader(
     ),
     ...passwordLines(layout),
     ...nameLines(layout),
-    ...(omission ? [omission] : []),
     ...kubernetesHeader(layout, form, "helm"),
   ];
 }

@@ -16,6 +16,7 @@ export const roleSections: readonly string[] = Object.keys(roleFields).map(roleS
 /** The section of a standalone Milvus. It has no `enabled`: it is used if `cluster.enabled` is false. */
 export const standaloneSection = "standalone";
 export const streamingSection = "streamingNode";
+export const metadataSection = "etcd";
 export const objectSection = "minio";
 export const consoleSection = "attu";
 

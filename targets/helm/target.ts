@@ -17,7 +17,7 @@ import type { Installation } from "../shared/charts/installation.ts";
 import { installedNetwork, monitoring, networkPolicies } from "../shared/charts/network.ts";
 import { autoscalers, budgets } from "../shared/charts/scaling.ts";
 import { installationQuota, installationSize } from "../shared/charts/size.ts";
-import { startScriptFiles } from "../shared/charts/start-script.ts";
+import { startScriptFiles, startScriptObjects } from "../shared/charts/start-script.ts";
 import { byHandLines, certificateLines, type Setup } from "../shared/kubernetes/header.ts";
 import { kubernetesSteps, prerequisiteLines } from "../shared/kubernetes/next-steps.ts";
 import {
@@ -34,8 +34,9 @@ import { restoreScript } from "../shared/scripts/backup/restore-job.ts";
 import { standbyScript } from "../shared/standby/script.ts";
 import { applyFile, printAction } from "../shared/steps.ts";
 import { chartService, ownSwitches, redirection } from "./access.ts";
+import { canCarry, keptByHelm } from "./carried.ts";
 import { gitOpsFiles } from "./gitops.ts";
-import { leftOut, listSteps, objectsFile, retryLines, valuesFile, valuesHeader } from "./header.ts";
+import { listSteps, objectsFile, retryLines, valuesFile, valuesHeader } from "./header.ts";
 import { layOutRelease } from "./layout.ts";
 import { logSettings } from "./own-values.ts";
 import { summary } from "./summary.ts";
@@ -52,11 +53,6 @@ const networkOf = once((layout: Installation) =>
       : undefined,
   ),
 );
-
-/** Standard output has only the values. */
-function withoutPolicies(layout: Installation): Installation {
-  return { ...layout, options: { ...layout.options, hasPolicies: false } };
-}
 
 const objectsOf = once((layout: Installation): readonly KubernetesObject[] => [
   ...networkPolicies(layout, networkOf(layout)),
@@ -75,18 +71,20 @@ function objectsFiles(layout: Installation): readonly Artifact[] {
     `Apply this file in addition to Helm release "${layout.name}": ` +
       `${printAction(applyFile(objectsFile), layout.context)}`,
   ];
-  const marked = withOwnerMarks(withMetadata(objects, layout), layout, layout.name);
-  return [yamlFile(objectsFile, header, marked)];
+  return [yamlFile(objectsFile, header, markedObjects(layout))];
+}
+
+function markedObjects(layout: Installation): readonly KubernetesObject[] {
+  return withOwnerMarks(withMetadata(objectsOf(layout), layout), layout, layout.name);
 }
 
 function setupOf(layout: Installation, form: Form): Setup {
-  const isStream = form === "stream";
   return {
-    steps: listSteps(layout, isStream ? "" : contentsOf(objectsOf(layout)), form),
+    steps: listSteps(layout, form === "stream" ? "" : contentsOf(objectsOf(layout)), form),
     waits: releaseWaits(layout),
     remarks: [...retryLines(layout), ...certificateLines(layout, [insideName(layout)])],
     service: clientServiceName(layout),
-    table: networkOf(isStream ? withoutPolicies(layout) : layout).table,
+    table: networkOf(layout).table,
   };
 }
 
@@ -103,8 +101,7 @@ export const helm: Target = {
         : []),
     ];
   },
-  reach: (input, form) =>
-    networkOf(form === "stream" ? withoutPolicies(layoutOf(input)) : layoutOf(input)).table,
+  reach: (input) => networkOf(layoutOf(input)).table,
   quota: (input) => installationQuota(layoutOf(input)),
   size: (input) => installationSize(layoutOf(input)),
   split: (input, old) => splitValues(programValues(layoutOf(input)), old),
@@ -122,15 +119,22 @@ export const helm: Target = {
   },
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input);
-    const omission = leftOut(layout, contentsOf(objectsOf(layout)), form);
-    const main = yamlFile(valuesFile, valuesHeader(layout, omission, form), [values(layout)], {
-      leftOut: omission,
+    const isCarried = form === "stream" && canCarry(layout);
+    const carried = isCarried
+      ? [...markedObjects(layout), ...startScriptObjects(layout).map(keptByHelm)]
+      : [];
+    const main = yamlFile(valuesFile, valuesHeader(layout, form), [values(layout, carried)], {
       steps: byHandLines(layout, setupOf(layout, form), form),
     });
-    if (form === "stream") return [main];
-    const scripts = [...restoreScript(layout), ...standbyScript(input.deployment, summary.name)];
-    const manifests = [...objectsFiles(layout), ...startScriptFiles(layout)];
+
+    const manifests = isCarried ? [] : [...objectsFiles(layout), ...startScriptFiles(layout)];
     const paths = manifests.map(({ path }) => path);
-    return [main, ...manifests, ...gitOpsFiles(layout, paths), ...scripts];
+    return [
+      main,
+      ...manifests,
+      ...gitOpsFiles(layout, paths),
+      ...(form === "stream" ? [] : restoreScript(layout)),
+      ...standbyScript(input.deployment, summary.name),
+    ];
   },
 };

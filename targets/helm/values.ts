@@ -9,9 +9,10 @@ import { type Entry, entriesOf, valuesOf } from "../shared/charts/entries.ts";
 import type { Installation } from "../shared/charts/installation.ts";
 import { accountMetadata, metadataEntries, storePaths } from "../shared/charts/metadata.ts";
 import { logClaim } from "../shared/kubernetes/log-files.ts";
-import { keptAnnotations } from "../shared/kubernetes/objects.ts";
+import { type KubernetesObject, keptAnnotations } from "../shared/kubernetes/objects.ts";
 import { mergedValues } from "../shared/own-values/merge.ts";
 import { access } from "./access.ts";
+import { withObjects } from "./carried.ts";
 import { externals } from "./external.ts";
 import { milvus, rolePaths } from "./milvus.ts";
 import {
@@ -47,10 +48,12 @@ export const programValues = once((layout: Installation) =>
   releaseValues(chartValues(layout), layout),
 );
 
-export function values(layout: Installation): Yaml {
-  const root = hasOwnSettings(layout.deployment, layout.target)
-    ? Object.entries(mergedValues(programValues(layout)) as Record<string, Yaml>)
+/** `carried` are the objects that the release installs in addition to the chart's. */
+export function values(layout: Installation, carried: readonly KubernetesObject[] = []): Yaml {
+  const own = hasOwnSettings(layout.deployment, layout.target)
+    ? new Map(Object.entries(mergedValues(programValues(layout)) as Record<string, Yaml>))
     : chartValues(layout);
+  const root = carried.length === 0 ? own : withObjects(own, carried, layout);
   const sections = [...root].map(([key, value]) => {
     const isSection = isValueMap(value) && !(value instanceof Noted);
     return [key, isSection ? noted(value as Yaml, { gap: true }) : value] as const;

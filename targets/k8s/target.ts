@@ -1,8 +1,9 @@
 /** Kubernetes: plain manifests, as one stream or as a folder for kustomize. */
 
 import type { Diagnostic } from "../../src/base/diagnostics/diagnostic.ts";
+import { contentHash } from "../../src/base/text/hash.ts";
 import { once } from "../../src/base/text/once.ts";
-import { type Artifact, type Yaml, yamlFile } from "../../src/compiler/artifact.ts";
+import { type Artifact, plain, type Yaml, yamlFile } from "../../src/compiler/artifact.ts";
 import type { Form, Target } from "../../src/compiler/target.ts";
 import { type Resolved, waitPath } from "../../src/ir/origins.ts";
 import type { Deployment } from "../../src/ir/schema.ts";
@@ -51,13 +52,10 @@ export const k8s: Target = {
   },
   emit: (input, form: Form = "files") => {
     const layout = layoutOf(input.deployment);
-    return form === "stream"
-      ? [stream(layout)]
-      : [
-          ...files(layout),
-          ...restoreScript(layout),
-          ...standbyScript(input.deployment, summary.name),
-        ];
+    return [
+      ...(form === "stream" ? [stream(layout)] : [...files(layout), ...restoreScript(layout)]),
+      ...standbyScript(input.deployment, summary.name),
+    ];
   },
 };
 
@@ -111,9 +109,11 @@ function mainArtifact(
   documents: readonly Yaml[],
   layout: Layout,
   form: Form,
+  marks: readonly string[] = [],
 ): Artifact {
   const steps = byHandLines(layout, setupOf(layout, form), form);
-  return yamlFile(path, kubernetesHeader(layout, form, "kubernetes"), documents, { steps });
+  const header = [...kubernetesHeader(layout, form, "kubernetes"), ...marks];
+  return yamlFile(path, header, documents, { steps });
 }
 
 function annotate(all: readonly KubernetesObject[], layout: Layout): readonly KubernetesObject[] {
@@ -131,8 +131,11 @@ function files(layout: Layout): readonly Artifact[] {
     kind: "Kustomization",
     resources: all.map((one) => fileName(one, layout)),
   };
+  // This file records each `allow`, but the change that one accepts is in the others. A build can die between them.
+  const hasAllows = layout.deployment.allowances.length > 0;
+  const marks = hasAllows ? [`milvusc:files ${contentHash(JSON.stringify(plain(all)))}`] : [];
   return [
-    mainArtifact(mainFile, [kustomization], layout, "files"),
+    mainArtifact(mainFile, [kustomization], layout, "files", marks),
     ...all.map((one) => yamlFile(fileName(one, layout), [], [one])),
   ];
 }

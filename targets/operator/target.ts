@@ -128,12 +128,9 @@ export const operator: Target = {
       ? (mergedValues(programValues(layout)) as Yaml)
       : resource(layout);
     const alone = (...more: readonly Yaml[]) => mainArtifact([main, ...more], layout, [], form);
-    if (form === "stream") return [alone(...objects, ...startScriptObjects(layout))];
-    const scripts = [
-      ...startScriptFiles(layout),
-      ...restoreScript(layout),
-      ...standbyScript(input.deployment, summary.name),
-    ];
+    const standby = standbyScript(input.deployment, summary.name);
+    if (form === "stream") return [alone(...objects, ...startScriptObjects(layout)), ...standby];
+    const scripts = [...startScriptFiles(layout), ...restoreScript(layout), ...standby];
     if (objects.length === 0) return [alone(), ...scripts];
     const apply = printAction(applyFile(servicesFile), layout.context);
     const header = [

@@ -45,10 +45,10 @@ describe("backup.sh", () => {
     }
   });
 
-  test("is named as missing from standard output", async () => {
-    const { output, errors } = await run("build a.mvs --target compose", folder);
-    expect(output).toContain("# Backup: sh backup.sh\n");
-    expect(errors).toMatch(/^Files: +backup\.sh/m);
+  test("can't be left out of standard output", async () => {
+    const { exit, output, errors } = await run("build a.mvs --target compose", folder);
+    expect([exit, output]).toEqual([2, ""]);
+    expect(errors).toMatch(/backup\.sh.*--out/s);
   });
 
   test("changes no container, and needs no image", async () => {
@@ -60,11 +60,11 @@ describe("backup.sh", () => {
   });
 
   test("has a line for cron if the program has a schedule", async () => {
-    const { output } = await run(
-      "build a.mvs --target compose",
+    const { files } = await run(
+      toFolder,
       'backup "0 2 * * *" { to "./backups" }; target compose { scheduler crontab }',
     );
-    expect(output).toContain(" 0 2 * * * sh FOLDER/backup.sh >/dev/null\n");
+    expect(files["install-milvus.txt"]).toMatch(/ 0 2 \* \* \* sh \S+\/backup\.sh >\/dev\/null\n/);
   });
 });
 

@@ -36,8 +36,9 @@ export const build: Command = {
       "else the cluster files with `out` in its subfolders. build doesn't start anything. To build and install " +
       "in one step, run `milvusc apply`.",
     "With --target, build ignores `out` in the cluster file, and writes one cluster for one target to " +
-      "standard output. Add --out to write the files to DIR instead. If there are several clusters or targets, " +
-      "each goes into its own subfolder, DIR/CLUSTER/TARGET/.",
+      "standard output. That fails if the cluster needs a second file, such as backup.sh. Add --out to write the " +
+      "files to DIR instead. If there are several clusters or targets, each goes into its own subfolder, " +
+      "DIR/CLUSTER/TARGET/.",
     "build only replaces or removes files that it generated for the same cluster file, cluster and target, " +
       "and that you haven't edited. Use --force to overwrite other files too. build never changes .env; see " +
       ".env.example for the variables that you need to set there.",

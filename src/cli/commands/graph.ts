@@ -98,7 +98,7 @@ async function deployedOn(
   const { mergedProjectOf } = await import("../../review/guard/merged-project.ts");
   const [output] = await outputsBesideApplications(call.host, cluster, call.value("root"));
   const project = output && (await mergedProjectOf(output));
-  return { table: target.reach(cluster, "files", project), ...order };
+  return { table: target.reach(cluster, project), ...order };
 }
 
 function print(graphs: readonly Graph[], format: string): string {

@@ -70,10 +70,19 @@ export function startVolumes(layout: Installation): Record<"volumes" | "mounts",
   if (script === undefined) return { volumes: [], mounts: [] };
 
   const sources = [configMapName(layout), ...(script.hasCheck ? [afreshName] : [])].map((name) => ({
-    configMap: noted({ name, optional: true }, { flow: true }),
+    configMap: noted(
+      { name, optional: true },
+      {
+        flow: true,
+        ...(name === afreshName && {
+          after: "only exists after you accept a refusal of the data check",
+        }),
+      },
+    ),
   }));
+  const defaultMode = noted(0o555, { after: "0555, so that the script can run" });
   return {
-    volumes: [{ name: startScriptName, projected: { defaultMode: 0o555, sources } }],
+    volumes: [{ name: startScriptName, projected: { defaultMode, sources } }],
     mounts: [{ name: startScriptName, mountPath: script.folder, readOnly: true }],
   };
 }
@@ -112,7 +121,7 @@ exec ${hasCheck ? `bash ${folder}/data-check.sh ` : ""}"$@"
 }
 
 /** Returns what the script is for, such as `the data check`, or undefined if there is no script. */
-export function describeStartScript(layout: Installation): string | undefined {
+function describeStartScript(layout: Installation): string | undefined {
   const script = startScriptOf(layout);
   return (
     script &&

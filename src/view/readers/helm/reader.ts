@@ -39,6 +39,7 @@ import {
 import { checkShape, fields, list, scalar } from "../../shape.ts";
 import { known, unknown, type Value } from "../../value.ts";
 import type { Given, Ignored, Reader, Unread, View, Workload } from "../../view.ts";
+import { withCarriedObjects } from "./carried.ts";
 import {
   documentsIn,
   fromComments,
@@ -63,7 +64,7 @@ const valuesShape = fields({
 
 function read(all: readonly YamlFile[], given: Given): Result<View | undefined> {
   const wrapper = gitOpsToolIn(all) ? all.filter(isWrapperFile) : [];
-  const files = all.filter((file) => !wrapper.includes(file));
+  const files = all.filter((file) => !wrapper.includes(file)).map(withCarriedObjects);
   const owner = ownerOf(files, given);
   const written = valuesIn(files, owner);
   const [first = mapNode([], spanOf(files[0]?.source ?? { name: "", text: "" }, 0, 0)), ...more] =
