@@ -1,6 +1,5 @@
 /** The starter programs of `milvusc init --as production`. Their comments follow the rule in starters.ts. */
 
-import { imageOf } from "../catalog/images.ts";
 import type { Mode } from "../catalog/lines.ts";
 import { replicatedQueueFor } from "../catalog/stores/woodpecker-log.ts";
 import { stableVersion } from "../catalog/version.ts";
@@ -105,11 +104,7 @@ function storeLines(mode: Mode, target: string): string {
   return `  // Choose the data stores and their replica counts now. Changing them later requires a data migration.
 ${queueLines(mode, target, spread)}
   storage ${etcd} { ${metadata.join("; ")} }
-  storage ${minio} ${objectsBlock(target, objects)}`;
-}
-
-function objectsBlock(target: string, settings: readonly string[]): string {
-  return target === "operator" ? siloBlock(settings) : printBlock(settings);
+  storage ${minio} ${printBlock(objects)}`;
 }
 
 function queueLines(mode: Mode, target: string, spread: readonly string[]): string {
@@ -119,15 +114,6 @@ function queueLines(mode: Mode, target: string, spread: readonly string[]): stri
   const settings = ["cpu 1", "memory 4Gi", ...spread];
   return `  // The message queue. Woodpecker isn't used, because it would lose rows on a MinIO with several servers.
   storage ${queue} { ${settings.join("; ")} }`;
-}
-
-/** Returns the block of `storage minio` for the operator. Silo's image runs under its old and new releases. */
-export function siloBlock(settings: readonly string[]): string {
-  return printBlock([
-    ...settings,
-    "// Current versions of the operator can only run Silo, a fork of MinIO.",
-    `image "${imageOf("silo", "all")}"`,
-  ]);
 }
 
 function printBlock(lines: readonly string[]): string {

@@ -3,7 +3,7 @@
  * letter: that is how a test tells them from commented-out statements.
  */
 import { stableVersion } from "../catalog/version.ts";
-import { productionStarter, siloBlock } from "./production-starter.ts";
+import { productionStarter } from "./production-starter.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -81,7 +81,6 @@ ${options.map((option) => `  // ${option}\n`).join("")}>
 }
 
 function storageLines(target: string): string {
-  if (target === "operator") return `storage etcd\n  storage minio ${siloBlock([])}`;
   return target === "compose"
     ? "storage woodpecker, etcd, minio // The message queue, metadata and data"
     : "storage etcd, minio // Metadata and data, each in a PVC";

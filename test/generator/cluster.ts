@@ -238,7 +238,9 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
     const isOff = [...console, ...monitors, ...backups].every((one) => one.name !== choice.off);
     const [login, targets] = [logins(head), choice.targets(company)];
     // A way in from outside needs a choice of authorization.
-    const hasWayIn = /"name":"(?:service|ingress|gateway)"/.test(JSON.stringify(targets));
+    const hasWayIn = /"name":"(?:service|ingress|gateway|expose)"/.test(
+      JSON.stringify([targets, exposed]),
+    );
     const entries = [
       ...(head.written === undefined ? [] : [entry("milvus", head.written)]),
       ...(head.environment === "development" ? [] : [entry("environment", head.environment)]),

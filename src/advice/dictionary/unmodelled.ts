@@ -80,6 +80,7 @@ export const operatorKeys: Readonly<Record<string, string>> = {
   imagePullPolicy: "ROLE.imagePullPolicy",
   paused: "ROLE.paused",
   containerSecurityContext: "ROLE.securityContext",
+  strategy: "ROLE.rollingUpdate",
   enableRollingUpdate: "enableRollingUpdate",
   imageUpdateMode: "imageUpdateMode",
   rollingMode: "rollingMode",

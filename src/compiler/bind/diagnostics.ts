@@ -231,10 +231,12 @@ export const bindCodes = defineCodes({
     },
     examples: {
       wrong:
-        'cluster b standalone < milvus 2.6.27; host "b.example.com"; expose client 19530; standby-of a >',
+        'cluster b standalone < milvus 2.6.27; host "b.example.com"; authorization off; expose client 19530\n' +
+        "  standby-of a >",
       right:
-        'cluster a standalone < milvus 2.6.27; host "a.example.com"; expose client 19530 >\n' +
-        'cluster b standalone < milvus 2.6.27; host "b.example.com"; expose client 19530; standby-of a >',
+        'cluster a standalone < milvus 2.6.27; host "a.example.com"; authorization off; expose client 19530 >\n' +
+        'cluster b standalone < milvus 2.6.27; host "b.example.com"; authorization off; expose client 19530\n' +
+        "  standby-of a >",
     },
   },
   "wrong-mode": {

@@ -43,7 +43,7 @@ const withOtherValues = [
   "environment production; attu; monitor; config { queryCoord.clusterLevelLoadReplicaNumber 3 }",
   "environment production; survive host; workload { vectors 10M; dim 768 }; querynode { memory 4Gi }",
   "environment production; survive zone; storage kafka, minio(4), etcd(3)",
-  "environment production; expose client 19530; storage pulsar(3), minio(6), etcd",
+  "environment production; authorization off; expose client 19530; storage pulsar(3), minio(6), etcd",
   "environment production; survive host; monitor; storage kafka(3)",
 ].map((body) => `cluster a distributed < milvus 2.6.27; ${body} >`);
 
@@ -112,12 +112,12 @@ test.each([
 });
 
 test("the help for a standby behind a ClusterIP gives a file that builds", () => {
-  const text = `cluster a standalone < milvus 2.6.27; host "a.example.com"; expose client 19530; target k8s { } >
+  const text = `cluster a standalone < milvus 2.6.27; host "a.example.com"; authorization off; expose client 19530; target k8s { } >
     cluster b standalone extends a < host "b.example.com"; standby-of a >`;
   const diagnostics = check(text);
   const finding = diagnostics.find(({ variant }) => variant === "service");
   const edits = statementsOf(finding.help).map((statement) => paste(statement, finding));
-  expect(edits).toHaveLength(2);
+  expect(edits).toHaveLength(1);
   expectNoNewError(text, diagnostics, edits);
 });
 

@@ -157,8 +157,8 @@ export const accessRows: readonly ValueRow[] = [
   {
     words: "expose",
     when: /\bcluster-?ip\b/i,
-    write: "expose client 19530",
-    note: "On Kubernetes, this creates a ClusterIP Service.",
+    write: "expose client 127.0.0.1:19530",
+    note: "On Kubernetes, this creates a ClusterIP Service. To admit other namespaces, use `clients`.",
   },
   { words: "expose", when: /^client (\d+(?:\.\d+){3})$/, write: "expose client $1:19530" },
   {

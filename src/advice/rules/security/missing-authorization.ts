@@ -6,7 +6,7 @@ import { addStatements, fixAt, write } from "../../../compiler/passes/fixes.ts";
 import { findOpenClientPort } from "../../../compiler/passes/ports/published.ts";
 import { severityOfDefault } from "../../../compiler/passes/required-choice.ts";
 import { type DeploymentContext, defineRule, message } from "../../../compiler/passes/rule.ts";
-import type { IrPath } from "../../../ir/origins.ts";
+import { type IrPath, publicationPath } from "../../../ir/origins.ts";
 import { isKubernetes } from "../../../ir/queries.ts";
 import { waysInOf } from "../../../ir/target-settings.ts";
 import { standalone, withoutLogin } from "../examples.ts";
@@ -29,10 +29,11 @@ interface WayIn {
   readonly name: string;
   readonly at: IrPath | Span;
   readonly isOverride?: true;
+  readonly isPort?: true;
   readonly component?: "attu";
 }
 
-/** Returns the first load balancer, node port, Ingress or gateway that leads to the client port or to Attu. */
+/** Returns the first load balancer, node port, Ingress, gateway or host port that leads to Milvus or to Attu. */
 function findWayIn(context: Omit<DeploymentContext<never>, "report">): WayIn | undefined {
   const { deployment, targets } = context;
   // Attu has its own client certificate, so mutual TLS doesn't keep its visitors out.
@@ -42,6 +43,10 @@ function findWayIn(context: Omit<DeploymentContext<never>, "report">): WayIn | u
 
     const toMilvus = findOverriddenWayIn(context);
     if (toMilvus !== undefined) return { ...toMilvus, isOverride: true };
+
+    const port = findOpenClientPort(context);
+    if (port !== undefined && !port.isDefault)
+      return { name: "`expose client`", at: publicationPath(port), isPort: true };
   }
 
   const toAttu = findOverriddenWayIn(context, "attu");
@@ -97,7 +102,7 @@ export const missingAuthorization = defineRule({
     }
 
     // The check of YAML below warns of the ways in that overrides open.
-    if (wayIn !== undefined && !wayIn.isOverride) {
+    if (wayIn !== undefined && !wayIn.isOverride && !wayIn.isPort) {
       report("outside", {
         at: wayIn.at,
         params: { door: wayIn.name },

@@ -31,9 +31,9 @@ export const duplicateProject = defineWorkspaceRule({
   },
   examples: {
     wrong: `cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } >
-cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target compose { project x } >`,
+cluster b standalone < milvus 2.6.27; host "one"; expose client 127.0.0.1:19531; target compose { project x } >`,
     right: `cluster a standalone < milvus 2.6.27; host "one"; target compose { project x } >
-cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target compose { project y } >`,
+cluster b standalone < milvus 2.6.27; host "one"; expose client 127.0.0.1:19531; target compose { project y } >`,
   },
   check({ resolved, targetsOf, report }) {
     const byProject = new Map<string, Resolved[]>();

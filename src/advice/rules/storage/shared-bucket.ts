@@ -15,9 +15,9 @@ export const sharedBucket = defineWorkspaceRule({
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.5.27; external s3 "s3.lan:9000" { bucket "all" } >
-cluster two standalone < milvus 2.5.27; expose client 19531; external s3 "s3.lan:9000" { bucket "all" } >`,
+cluster two standalone < milvus 2.5.27; expose client 127.0.0.1:19531; external s3 "s3.lan:9000" { bucket "all" } >`,
     right: `cluster one standalone < milvus 2.5.27; external s3 "s3.lan:9000" { bucket "all" } >
-cluster two standalone < milvus 2.5.27; expose client 19531; external s3 "s3.lan:9000" { bucket "other" } >`,
+cluster two standalone < milvus 2.5.27; expose client 127.0.0.1:19531; external s3 "s3.lan:9000" { bucket "other" } >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(

@@ -17,9 +17,9 @@ export const sharedChannels = defineWorkspaceRule({
   },
   examples: {
     wrong: `cluster one distributed < milvus 2.5.27; external kafka "kafka.lan:9092" >
-cluster two distributed < milvus 2.5.27; expose client 19531; external kafka "kafka.lan:9092" >`,
+cluster two distributed < milvus 2.5.27; expose client 127.0.0.1:19531; external kafka "kafka.lan:9092" >`,
     right:
-      `${one}cluster two distributed < milvus 2.5.27; expose client 19531; external kafka ` +
+      `${one}cluster two distributed < milvus 2.5.27; expose client 127.0.0.1:19531; external kafka ` +
       `"kafka.lan:9092" { root-path "two" } >`,
   },
   check({ resolved, report }) {

@@ -15,9 +15,10 @@ export const sharedRootPath = defineWorkspaceRule({
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.5.27; external etcd "etcd.lan:2379" >
-cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd.lan:2379" >`,
+cluster two standalone < milvus 2.5.27; expose client 127.0.0.1:19531; external etcd "etcd.lan:2379" >`,
     right: `cluster one standalone < milvus 2.5.27; external etcd "etcd.lan:2379" { root-path "one" } >
-cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd.lan:2379" { root-path "two" } >`,
+cluster two standalone < milvus 2.5.27; expose client 127.0.0.1:19531
+  external etcd "etcd.lan:2379" { root-path "two" } >`,
   },
   check({ resolved, report }) {
     const clashes = sharedServices(resolved, "metadata", haveSameRootPath);

@@ -11,7 +11,7 @@ const older = 'milvus 2.6.23; allow known-vulnerability "old"; storage woodpecke
 const one = `cluster one standalone < ${older}
   external etcd "etcd.lan:2379" { root-path "one" } >`;
 const two = `cluster two standalone < ${older}
-  expose client 19531; external etcd "etcd.lan:2379" { root-path "two" }`;
+  expose client 127.0.0.1:19531; external etcd "etcd.lan:2379" { root-path "two" }`;
 
 export const mixed = {
   severity: "warning",

@@ -39,7 +39,7 @@ export const fragileStandby = defineWorkspaceRule({
   messages,
   examples: {
     wrong: pairExample("", ""),
-    right: pairExample("", "; expose client 19530"),
+    right: pairExample("", "; authorization off; expose client 19530"),
   },
   check({ resolved, targetsOf, report }) {
     for (const [primary, standby] of pairsIn(resolved)) {
@@ -117,14 +117,17 @@ function checkWay(
   // Without `authorization`, a way in from outside is an error.
   const needsLoginChoice =
     deployment.tls !== "mutual" && one.origins.get(["authorization"])?.kind === "default";
+  // Both clusters of a pair need the same choice.
+  const choice = other.deployment.authorization ? 'on { root secret "NAME" }' : "off";
+  const login = needsLoginChoice ? `; authorization ${choice}` : "";
   if (!isPublished && !isRouted)
     report("closed", {
       ...place,
       why:
         `Cluster "${params.other}" can only replicate data to it through ` +
         "a proxy or tunnel that you set up yourself.",
-      ...advising`Add ${toWrite("expose client PORT")}, either without an address or with one that the other site
-        can reach.`,
+      ...advising`Add ${toWrite(`expose client PORT${login}`)}. If you give the port an address, use one that the
+        other site can reach.`,
     });
   else if (/\.svc\b/.test(host))
     report("inside", {
@@ -144,11 +147,7 @@ function checkWay(
       why:
         `Its Service is a ClusterIP, so cluster "${params.other}" can only replicate ` +
         "data to it through a route that you set up yourself.",
-      help:
-        "Add `target k8s { service load-balancer }`, or an `ingress` or `gateway`." +
-        (needsLoginChoice
-          ? ' With any of them, also add `authorization on { root secret "NAME" }` or `authorization off`.'
-          : ""),
+      help: "Add `target k8s { service load-balancer }`, or an `ingress` or `gateway`.",
     });
   if (has("clients"))
     report("clients", {

@@ -31,8 +31,11 @@ export const invalidStandby = defineWorkspaceRule({
     "milvus-io/milvus pkg/util/replicateutil/config_validator.go, internal/cdc/cluster/milvus_client.go @3.0.0",
   messages,
   examples: {
-    wrong: pairExample("; config { rootCoord.dmlChannelNum 32 }", "; expose client 19530"),
-    right: pairExample("", "; expose client 19530"),
+    wrong: pairExample(
+      "; config { rootCoord.dmlChannelNum 32 }",
+      "; authorization off; expose client 19530",
+    ),
+    right: pairExample("", "; authorization off; expose client 19530"),
   },
   check({ resolved, report }) {
     for (const [primary, standby] of pairsIn(resolved)) {

@@ -31,6 +31,7 @@ export function addressPath({ origins, site }: Side): IrPath {
 }
 
 export function pairExample(primary: string, standby: string, block = ""): string {
-  return `cluster east standalone < milvus 2.6.27; host "east.example.com"; expose client 19530${primary} >
+  const open = "authorization off; expose client 19530";
+  return `cluster east standalone < milvus 2.6.27; host "east.example.com"; ${open}${primary} >
 cluster west standalone < milvus 2.6.27; host "west.example.com"${standby}; standby-of east${block} >`;
 }

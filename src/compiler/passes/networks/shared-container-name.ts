@@ -6,7 +6,7 @@ import { defineWorkspaceRule, message } from "../rule.ts";
 
 const example = (setting: string): string =>
   `cluster a standalone < milvus 2.6.27; host "one"; target compose { container-name standalone "milvus" } >
-cluster b extends a < expose client 19531${setting} >`;
+cluster b extends a < expose client 127.0.0.1:19531${setting} >`;
 
 export const sharedContainerName = defineWorkspaceRule({
   code: "shared-container-name",

@@ -17,8 +17,8 @@ export const ephemeralHostPort = defineRule({
     ephemeral: message`host port ${"port"} is in Linux's ephemeral port range (32768 to 60999)`,
   },
   examples: {
-    wrong: "expose client 53100",
-    right: "expose client 32767",
+    wrong: "expose client 127.0.0.1:53100",
+    right: "expose client 127.0.0.1:32767",
   },
   check({ deployment, targets, report }) {
     if (!isForCompose(targets)) return;

@@ -14,8 +14,8 @@ export const privilegedHostPort = defineRule({
   source: "docs.docker.com/engine/security/rootless, known limitations",
   messages: { low: message`host port ${"port"} is privileged (below 1024)` },
   examples: {
-    wrong: "expose client 443",
-    right: "expose client 1024",
+    wrong: "expose client 127.0.0.1:443",
+    right: "expose client 127.0.0.1:1024",
   },
   check({ deployment, targets, report }) {
     if (!isForCompose(targets)) return;

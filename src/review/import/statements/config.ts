@@ -15,6 +15,7 @@ import {
 import { isDataKey, valuesByKey } from "../../../catalog/data-names.ts";
 import { corrections } from "../../../catalog/milvus/corrections.ts";
 import { groupKeys } from "../../../catalog/milvus/groups.ts";
+import { clientPort, metricsPort } from "../../../catalog/milvus/roles.ts";
 import { productOf } from "../../../catalog/products.ts";
 import {
   firstManagementSwitch,
@@ -87,12 +88,17 @@ function authorizationOn(draft: Draft, at: Span | undefined): Maybe[] {
 
 /** A cluster file with a way in from outside must say that it wants no login. */
 function authorizationOff({ view, isAdoption, isCheck }: Draft): Maybe {
-  const hasService = view.workloads.some(
-    ({ product, ports }) => product === "milvus" && ports.length > 0,
+  const ports = view.workloads.flatMap(({ product, ports }) => (product === "milvus" ? ports : []));
+  const isPublished = ports.some(
+    ({ address, target }) => target !== metricsPort && !isLoopback(currentText(address)),
   );
   const hasRoute = installedRoutes({ view, servers: view.workloads }).length > 0;
+  // Another port for the chart's Service becomes `expose client`, which admits all namespaces.
+  const hasOwnPort =
+    Number(view.values?.value("service", "port")?.text ?? clientPort) !== clientPort;
   const hasWayIn =
-    (isAdoption && (hasService || hasRoute)) || (!isCheck && findOpenAttu(view) !== undefined);
+    (isAdoption && (ports.length > 0 || hasRoute || hasOwnPort)) ||
+    (!isCheck && (isPublished || findOpenAttu(view) !== undefined));
   return hasWayIn && statement("authorization off not-inherited");
 }
 

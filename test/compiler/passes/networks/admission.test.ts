@@ -104,7 +104,7 @@ test.each([
   ['target compose { join "apps" { members minio; ports client } }', "warning"],
   ["target compose { network frontend { ports client } }", "error"],
   ['external etcd "[2001:db8::1]:2379"; target compose { }', "warning"],
-  ["expose client 19530 and [::]:19530", "error"],
+  ["authorization off; expose client 19530 and [::]:19530", "error"],
   ['standalone { variables { PROXY_HTTP_PORT "9091" } }', "error"],
   ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', "warning"],
   [
@@ -119,7 +119,7 @@ test.each([
 });
 
 test.each([
-  "expose client 0.0.0.0:19530 and [::]:19530",
+  "authorization off; expose client 0.0.0.0:19530 and [::]:19530",
   `${login}; expose standalone.metrics 9091; target k8s { clients namespace agents }`,
   `${login}; target compose { join "apps" { members standalone; ports client } }`,
 ])("no finding: %s", async (body) => {

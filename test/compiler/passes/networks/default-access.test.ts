@@ -45,7 +45,7 @@ test.each([
   ["", "127.0.0.1:19530:19530"],
   [login, "127.0.0.1:19530:19530"],
   ["target k8s { clients all }", "127.0.0.1:19530:19530"],
-  ["expose client 19530", "19530:19530"],
+  ["authorization off; expose client 19530", "19530:19530"],
 ])("with `%s`, Compose publishes %s", async (statements, port) => {
   const output = await outputOf(clusterWith(statements), "compose");
   expect(parseAllDocuments(output)[0].toJS().services.standalone.ports).toEqual([port]);
@@ -58,7 +58,7 @@ describe.each(onKubernetes)("on %s", (target) => {
     [`${login}; expose client 127.0.0.1:19530`, [{ podSelector: {} }]],
     ["target k8s { clients namespace shop }", [namespace("shop")]],
     ["target k8s { clients all }", ["everybody"]],
-    ["expose client 19530", ["everybody"]],
+    ["authorization off; expose client 19530", ["everybody"]],
     [login, [{ podSelector: {} }]],
     ["tls mutual { certificate secret t; ca secret ca }", [{ podSelector: {} }]],
     ["authorization off; target k8s { service load-balancer }", ["everybody"]],
@@ -154,9 +154,9 @@ describe("over the files of 0.18, --fix keeps what the old defaults deployed", (
 
   // Each row has the cluster file, and the statements with which this release deploys what 0.18 did.
   test.each([
-    ["compose", "", "expose client 19530"],
-    ["compose", "proxy x2", "expose client 19530"],
-    ...onKubernetes.map((target) => [target, "", "expose client 19530"]),
+    ["compose", "", "authorization off; expose client 19530"],
+    ["compose", "proxy x2", "authorization off; expose client 19530"],
+    ...onKubernetes.map((target) => [target, "", "authorization off; expose client 19530"]),
     ...onKubernetes.map((target) => [
       target,
       "target k8s { service load-balancer }",
@@ -168,8 +168,8 @@ describe("over the files of 0.18, --fix keeps what the old defaults deployed", (
       "expose client 19530; authorization on",
       'authorization on { management open }; allow default-root-password "old"',
     ]),
-    ["compose", "expose client 19530; expose minio 9000", publicLogin],
-    ["k8s", "expose client 19530; expose minio 9000", publicLogin],
+    ["compose", "authorization off; expose client 19530; expose minio 9000", publicLogin],
+    ["k8s", "authorization off; expose client 19530; expose minio 9000", publicLogin],
   ])("%s: `%s`", async (target, statements, oldDefaults) => {
     const parent = (body: string): string =>
       `cluster base < milvus 2.6.27; ${body} >\ncluster a distributed extends base < >`;

@@ -122,7 +122,7 @@ describe("who can connect", () => {
     ["127.0.0.1:19530", "dedicated; network-policies off", false],
     ["127.0.0.1:19530", "", false],
   ])("%s in a namespace with `%s` shuts out all applications: %s", async (port, rest, isShut) => {
-    const body = `expose client ${port}; target k8s { namespace prod ${rest} }`;
+    const body = `authorization off; expose client ${port}; target k8s { namespace prod ${rest} }`;
     const warning = /^warning\[blocked-traffic\].*`dedicated`/m;
     expect(warning.test((await run(body, "check")).errors)).toBe(isShut);
   });

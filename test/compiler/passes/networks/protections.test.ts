@@ -29,7 +29,7 @@ function clusterWith(statements: string, version = "2.6.27"): string {
 
 describe("`not-inherited`", () => {
   test.each([
-    ["compose", "", "expose client 19530 «»"],
+    ["compose", "", "authorization off; expose client 19530 «»"],
     ["helm", "", "target helm { clients all «» }"],
     ["k8s", "", "target k8s { clients namespace shop, search «» }"],
     ["compose", "", "storage minio { sync off «» }"],
