@@ -4,7 +4,7 @@ import { argumentOf, type Body, entriesOf, textArgument } from "../compiler/bind
 import type { Adviser } from "../compiler/bind/scope.ts";
 import type { BoundProgram, CheckMerged, ResolvePlan } from "../compiler/compile.ts";
 import { hasOwnParts } from "../compiler/resolve/own-values.ts";
-import type { Resolved } from "../ir/origins.ts";
+import { type Resolved, writtenVariables } from "../ir/origins.ts";
 import { hasOwnSettings } from "../ir/own-values.ts";
 import type { OwnLintPlan } from "./merged/findings.ts";
 import { programCodes } from "./program-codes.ts";
@@ -59,15 +59,17 @@ export async function loadMergedCheck(
   plan: OwnLintPlan,
   clusters?: readonly Resolved[],
 ): Promise<CheckMerged | undefined> {
-  const owners = targetEntries.filter(
-    ({ name }) => clusters?.some(({ deployment }) => hasOwnSettings(deployment, name)) ?? true,
-  );
-  if (owners.length === 0) return undefined;
+  const hasVariables = clusters?.some((cluster) => writtenVariables(cluster).length > 0) ?? true;
+  const isNeeded = (name: string): boolean =>
+    (hasVariables && ["compose", "k8s"].includes(name)) ||
+    (clusters?.some(({ deployment }) => hasOwnSettings(deployment, name)) ?? true);
+  const entries = targetEntries.filter(({ name }) => isNeeded(name));
+  if (entries.length === 0) return undefined;
 
   const { createMergedCheck } = await import("./merged/step.ts");
-  const installers = owners.map(async (entry) => {
-    const target = await entry.load();
-    return target.ownSettings ? [{ target, reader: await entry.reader() }] : [];
-  });
-  return createMergedCheck((await Promise.all(installers)).flat(), plan);
+  const installers = entries.map(async (entry) => ({
+    target: await entry.load(),
+    reader: await entry.reader(),
+  }));
+  return createMergedCheck(await Promise.all(installers), plan);
 }

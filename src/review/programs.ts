@@ -88,7 +88,9 @@ async function loadCheck(plan: Plan, adviser: Adviser | undefined, clusters?: re
   const composeLimits = isNeeded(({ assumesCompose }) => assumesCompose)
     ? await loadComposeLimits()
     : undefined;
-  const checkMerged = isNeeded(({ forLimits }) => forLimits.length > 0)
+  const checkMerged = isNeeded(
+    ({ forLimits, assumesCompose }) => forLimits.length > 0 || assumesCompose,
+  )
     ? await loadMergedCheck(plan, clusters)
     : undefined;
 

@@ -45,6 +45,8 @@ const codes = defineCodes({
       alias: message`the host name "${"name"}" would resolve to more than one service: ${"owners"}`,
       places: message`\`each\` needs one location per volume: expected ${"needed"}, found ${"given"}`,
       keys: message`\`key\` needs one key per volume: expected ${"needed"}, found ${"given"}`,
+      noDisk: message`"${"word"}" would be the name of a folder or volume, so the data would stay on the disk`,
+      folderWord: message`\`data all\` only takes a folder, so the data will be stored in ./${"word"}`,
       takenKey: message`another volume already uses the key "${"key"}"`,
       dataPath: message`\`data-path\` can't change the data folder of ${"subject"}`,
       noDevice: message`Docker can't create volume "${"key"}", because it has a "type" option but no "device" option`,

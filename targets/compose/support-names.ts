@@ -215,3 +215,28 @@ function checkAliases({ deployment }: Layout, { unsupported }: ComposeLimits): v
       );
   }
 }
+
+const noDisk = /^(?:tmpfs|ramfs|ram|ramdisk|memory|off|no|none|false|null|ephemeral|emptydir)$/i;
+
+/** Reports a plain word after `data` that its author may not have meant as a folder or a volume. */
+export function checkDataWords(
+  { deployment }: Layout,
+  { dropped, unsupported }: ComposeLimits,
+): void {
+  const written = (deployment.targets.compose ?? []).filter(({ name }) => name === "data");
+  for (const [index, { path, subject }] of dataSettingsOf(deployment).entries()) {
+    const { place: word, choice } = written[index]?.arguments ?? {};
+    if (typeof word !== "string" || choice !== undefined || !/^\w+$/.test(word)) continue;
+
+    const asFolder = `For a folder with that name, use "./${word}".`;
+    if (noDisk.test(word))
+      unsupported(
+        "noDisk",
+        path,
+        { word },
+        `To keep no data, set \`disk off\` for each data store. ${asFolder}`,
+      );
+    else if (subject === "all")
+      dropped("folderWord", path, { word }, `For volumes, remove this setting. ${asFolder}`);
+  }
+}

@@ -32,7 +32,7 @@ import { isDockerName, isReservedLabel } from "./names.ts";
 import { reachOf } from "./reach.ts";
 import { namingCompose, summary } from "./summary.ts";
 import { checkJoinedHosts, checkJoinedRoles } from "./support-joins.ts";
-import { characters, checkNames } from "./support-names.ts";
+import { characters, checkDataWords, checkNames } from "./support-names.ts";
 import { checkTexts } from "./support-texts.ts";
 import { isValidDefault } from "./text.ts";
 import { isAnonymous } from "./volume.ts";
@@ -55,6 +55,7 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   checkNames(layout, limits);
   checkBrokerPorts(layout, limits);
   checkPlaces(layout, limits);
+  checkDataWords(layout, limits);
   checkMounts(layout, limits);
   checkLabels(layout, limits);
   checkSchedule(layout, limits);

@@ -56,6 +56,15 @@ function portsOf(view: View, workload: Workload): Listening | undefined {
         flagOf(workload, "console-address") ?? variable(workload, "MINIO_CONSOLE_ADDRESS");
       return { client: [s3PortOf(workload) ?? objectPort], other: portsIn(web, objectPort + 1) };
     }
+    case "rustfs":
+      return {
+        client: [s3PortOf(workload) ?? objectPort],
+        other: portsIn(variable(workload, "RUSTFS_CONSOLE_ADDRESS"), objectPort + 1),
+      };
+    case "kafka": {
+      const client = portsIn(variable(workload, "KAFKA_LISTENERS", "KAFKA_CFG_LISTENERS"));
+      return client.length === 0 ? undefined : { client, other: [] };
+    }
     case "seaweedfs": {
       const port = s3PortOf(workload);
       const others = seaweedPorts(workload)
@@ -64,11 +73,16 @@ function portsOf(view: View, workload: Workload): Listening | undefined {
       const metrics = portsIn(flagOf(workload, "metricsPort"));
       return port === undefined ? undefined : { client: [port], other: [...others, ...metrics] };
     }
-    case "pulsar":
+    case "pulsar": {
+      const [broker, web] = ["brokerServicePort", "webServicePort"].map((key) =>
+        variable(workload, `PULSAR_PREFIX_${key}`, key),
+      );
+      const settings = [...workload.variables.keys()].filter((name) => /port/i.test(name));
       return workload.component === "pulsar" &&
-        ![...workload.variables.keys()].some((name) => /port/i.test(name))
-        ? { client: [6650, 6651], other: [8080, 8443] }
+        settings.length === [broker, web].filter(Boolean).length
+        ? { client: [...portsIn(broker, 6650), 6651], other: [...portsIn(web, 8080), 8443] }
         : undefined;
+    }
     case "attu":
       return { client: portsIn(variable(workload, "SERVER_PORT", "PORT"), 3000), other: [] };
     default:

@@ -149,6 +149,8 @@ export const ranges: readonly Range[] = [
 interface Choice extends Check {
   readonly keys: readonly string[];
   readonly words: readonly string[];
+  /** Milvus compares most values letter by letter. It reads these in capitals too. */
+  readonly ignoresCase?: true;
 }
 
 const levels = ["debug", "info", "warn", "error", "panic", "fatal"];
@@ -161,7 +163,7 @@ const tracer = { isTolerated: true, source: "pkg/tracer/tracer.go @2.6.16" } as 
 
 export const choices: readonly Choice[] = [
   documented("common.simdType", "auto", "avx512", "avx2", "avx", "sse4_2"),
-  documented("etcd.log.level", ...levels),
+  { ...documented("etcd.log.level", ...levels), ignoresCase: true },
   documented("etcd.ssl.tlsMinVersion", "1.0", "1.1", "1.2", "1.3"),
   documented(
     "kafka.saslMechanisms",
@@ -171,9 +173,12 @@ export const choices: readonly Choice[] = [
     "GSSAPI",
     "OAUTHBEARER",
   ),
-  documented("kafka.securityProtocol", "PLAINTEXT", "SASL_PLAINTEXT", "SSL", "SASL_SSL"),
+  {
+    ...documented("kafka.securityProtocol", "PLAINTEXT", "SASL_PLAINTEXT", "SSL", "SASL_SSL"),
+    ignoresCase: true,
+  },
   documented("log.format", "text", "json"),
-  documented("log.level", "trace", ...levels),
+  { ...documented("log.level", "trace", ...levels), ignoresCase: true },
   documented("metastore.type", "etcd", "tikv"),
   documented("minio.logLevel", "fatal", "error", "warn", "info", "debug", "trace", "off"),
   documented("woodpecker.logstore.fencePolicy.conditionWrite", "auto", "enable", "disable"),

@@ -27,7 +27,14 @@ export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan)
   const environment = plan.environment ?? deployment.environment;
   const given = { milvus: deployment.milvusVersion, environment, knownCodes: [] };
   const findings = view ? checkClusters(view, reader, given) : [];
-  let ofStatements: readonly Diagnostic[] | undefined;
+  let cached: readonly Diagnostic[] | undefined;
+  const ofStatements = (): readonly Diagnostic[] => {
+    cached ??= checkClusters(stated, reader, given);
+    return cached;
+  };
+  // A variable that milvusc generates itself is no mistake of the overrides. A risk stays one wherever it comes from.
+  const isOfOverrides = ({ primary, message, harm }: Diagnostic): boolean =>
+    isOwn(primary) || harm === "data" || ofStatements().every((other) => other.message !== message);
 
   const isRepeated = (finding: Diagnostic, ruled: Diagnostic): boolean => {
     if (ruled.code !== finding.code && ruled.code !== programCodes[finding.code]) return false;
@@ -59,10 +66,12 @@ export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan)
 
   return {
     added(ruled) {
-      const fresh = findings.filter(
-        (finding) =>
-          !isGiven(finding.primary) && !ruled.some((other) => isRepeated(finding, other)),
-      );
+      const fresh = findings
+        .filter(
+          (finding) =>
+            !isGiven(finding.primary) && !ruled.some((other) => isRepeated(finding, other)),
+        )
+        .filter(isOfOverrides);
       const tolerated = mergeRepeats(fresh, view).map(
         (finding): Diagnostic =>
           isError(finding) && !plan.withBlocks ? { ...finding, severity: "warning" } : finding,
@@ -80,8 +89,7 @@ export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan)
       if (findings.some(isAlike)) return false;
 
       // Silence only counts from a rule that does find the mistake in the output of the statements.
-      ofStatements ??= checkClusters(stated, reader, given);
-      return ofStatements.some(isAlike);
+      return ofStatements().some(isAlike);
     },
   };
 }

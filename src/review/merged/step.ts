@@ -1,14 +1,14 @@
 /**
  * The step that checks the compiler's own result. Own values are merged into the output last, so the rules never see
- * them. This step reads the merged output back, and compares it with the IR.
+ * them. This step reads the merged output back, and compares it with the IR. variables.ts does so for `variables`.
  */
 
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
-import { createCache } from "../../base/text/once.ts";
+import { createCache, once } from "../../base/text/once.ts";
 import type { CheckMerged } from "../../compiler/compile.ts";
 import type { MergedFindings } from "../../compiler/passes/run.ts";
 import type { Target } from "../../compiler/target.ts";
-import type { Resolved } from "../../ir/origins.ts";
+import { type Resolved, writtenVariables } from "../../ir/origins.ts";
 import { hasOwnSettings } from "../../ir/own-values.ts";
 import type { Reader } from "../../view/view.ts";
 import { checkBackup } from "./backup.ts";
@@ -16,8 +16,9 @@ import { lintOwnValues, type OwnLintPlan } from "./findings.ts";
 import { checkOtherTarget } from "./other-targets.ts";
 import { readBack, statedView } from "./read-back.ts";
 import { checkStatements } from "./statements.ts";
+import { checkVariables } from "./variables.ts";
 
-/** A target that takes own values. */
+/** A target with the reader of its output. */
 export interface Installer {
   readonly target: Target;
   readonly reader: Reader;
@@ -28,16 +29,27 @@ export function createMergedCheck(
   plan: OwnLintPlan,
 ): CheckMerged {
   const results = createCache<MergedFindings>();
+  const ofVariables = once((resolved: Resolved): readonly Diagnostic[] => {
+    if (writtenVariables(resolved).length === 0) return [];
+    const plain = installers.find(({ target }) => !target.ownSettings && canEmit(resolved, target));
+    return plain ? checkVariables(resolved, plain.target, plain.reader) : [];
+  });
 
   return (resolved, targets) => {
-    const owners = installers.filter(({ target }) =>
-      hasOwnSettings(resolved.deployment, target.name),
+    const owners = installers.filter(
+      ({ target }) => target.ownSettings && hasOwnSettings(resolved.deployment, target.name),
     );
-    const byTarget = targets.map((target) =>
+    const byTarget = (resolved.deployment.ownValues ? targets : []).map((target) =>
       results([target, resolved], () => checkTarget(resolved, target, owners, plan)),
     );
     return {
-      added: (ruled) => byTarget.flatMap(({ added }) => added(ruled)),
+      added: (ruled) => [
+        ...byTarget.flatMap(({ added }) => added(ruled)),
+        // A target can only generate a cluster that has passed the rules.
+        ...(hasErrors(ruled) ? [] : ofVariables(resolved)).filter(({ code, primary }) =>
+          ruled.every((other) => other.code !== code || other.primary !== primary),
+        ),
+      ],
       disproves: (finding) =>
         byTarget.length > 0 && byTarget.every(({ disproves }) => disproves(finding)),
     };

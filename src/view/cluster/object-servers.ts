@@ -13,11 +13,16 @@ export function s3PortOf(workload: Process): number | undefined {
   if (server === undefined) return undefined;
   if (workload.product === "seaweedfs")
     return seaweedPorts(workload).find(({ part }) => part === "s3")?.port;
-  const address = currentText(
-    flagOf(workload, "address") ??
-      variable(workload, "RUSTFS_ADDRESS", "MINIO_ADDRESS", "MINIO_API_PORT_NUMBER"),
-  );
+  const address = currentText(s3AddressOf(workload));
   return address === "" ? server.port : Number(/(?:^|:)(\d+)\/?$/.exec(address)?.[1]);
+}
+
+/** The address on which MinIO or RustFS listens, if the files set one. */
+export function s3AddressOf(workload: Process): Value | undefined {
+  return (
+    flagOf(workload, "address") ??
+    variable(workload, "RUSTFS_ADDRESS", "MINIO_ADDRESS", "MINIO_API_PORT_NUMBER")
+  );
 }
 
 /** The user or the password that the server is started with. Undefined if the files do not set it. */

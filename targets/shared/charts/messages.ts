@@ -18,5 +18,7 @@ export const subchartMessages = {
   stop: message`\`--target ${"target"}\` has no setting for the grace period of ${"component"}`,
   unlike: message`\`--target ${"target"}\` gives all groups the same ${"fields"}, but ${"other"} differs from
     ${"first"}`,
+  sameName: message`the objects of ${"one"} and of ${"other"} would both be named "${"name"}"`,
+  notText: message`the Helm charts write "${"name"}" without quotes, so Kubernetes won't read it as a name`,
   claim: message`${"component"} can't use the existing PVC "${"claim"}"`,
 };

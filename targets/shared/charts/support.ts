@@ -12,6 +12,7 @@ import type { Entry } from "./entries.ts";
 import { hasBitnamiScripts } from "./images.ts";
 import { type Installation, type Placed, settingPath, slotsOf } from "./installation.ts";
 import { checkMetadata, type MetadataOutput, type Reporter } from "./support-metadata.ts";
+import { checkNames } from "./support-names.ts";
 import { passedVariables } from "./variables.ts";
 
 interface Output extends MetadataOutput {
@@ -24,6 +25,7 @@ interface Output extends MetadataOutput {
 export function checkSubcharts(layout: Installation, output: Output, limits: Reporter): void {
   for (const placed of layout.slots) checkStore(placed, limits);
   for (const placed of layout.slots) checkStop(placed, layout, limits);
+  checkNames(layout, limits);
   checkPlacement(layout, output, limits);
   checkPodSettings(layout, output, limits);
   checkArchitecture(layout, limits);

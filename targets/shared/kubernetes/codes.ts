@@ -12,6 +12,7 @@ export const sharedCodes = defineCodes({
     messages: {
       address: message`a Kubernetes Service can't publish ${"endpoint"} on the host address ${"address"}`,
       hostPort: message`a Kubernetes Service needs one fixed port, so ${"endpoint"} will use port ${"port"}`,
+      sameName: message`two generated objects would both be the ${"object"}`,
       devices: message`Kubernetes can't select GPUs for ${"component"} by device ID`,
       notInternal: message`network "${"network"}" won't be internal on Kubernetes, because ${"reason"}`,
       servicePort: message`Service "${"service"}" would use port ${"port"} for both ${"one"} and ${"other"}`,
@@ -65,6 +66,7 @@ export const sharedCodes = defineCodes({
       wrong: `cluster prod distributed <
   milvus 2.6.27;
   expose client 10.0.0.5:19530;
+  authorization on { root secret root };
   target k8s { namespace milvus }
 >
 `,

@@ -66,12 +66,29 @@ export function checkShared(
   if (layout.options.choiceOf("spare-gpu") === "on" && !deployment.components.some(isGpuNode))
     limits.mentioned("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove this setting.");
   if (emitted !== undefined) checkMetadata(layout, emitted, limits);
+  if (emitted !== undefined) checkObjectNames(layout, emitted, limits);
   return [
     ...limits.diagnostics,
     ...checkReach(input, table),
     ...checkScraping(input, layout, table),
     ...checkPartialEffects(input, layout, emitted),
   ];
+}
+
+function checkObjectNames(
+  { deployment }: Layout,
+  emitted: () => readonly KubernetesObject[],
+  { unsupported, isWritten }: SharedLimits,
+): void {
+  const byName = Map.groupBy(emitted(), ({ kind, metadata }) => `${kind} "${metadata.name}"`);
+  for (const [object, [first, second]] of byName) {
+    if (first === undefined || second === undefined) continue;
+    const alias = deployment.components
+      .map(({ name }): IrPath => ["components", name, "aliases", first.metadata.name])
+      .find(isWritten);
+    const help = alias ? "Choose another alias." : "Rename the cluster or the group.";
+    unsupported("sameName", alias ?? [], { object }, help);
+  }
 }
 
 function checkStorageClasses({ deployment, target }: Layout, limits: SharedLimits): void {

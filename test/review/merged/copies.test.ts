@@ -5,7 +5,7 @@ import { findings, program, userFile } from "./support.ts";
 
 describe("a child", () => {
   const withChild = (settings, statements = "", parent = {}) =>
-    `${program({ statements: "authorization off", ...parent })}\ncluster staging extends p < expose client 19531; ${statements}; target helm { namespace staging; ${settings} } >`;
+    `${program({ statements: "authorization off", ...parent })}\ncluster staging extends p < expose client 127.0.0.1:19531; ${statements}; target helm { namespace staging; ${settings} } >`;
   const own = "ingress: { enabled: true, rules: [{ host: vectors.example.com }] }";
 
   test("is told of the host name that it inherits", async () => {

@@ -35,11 +35,16 @@ export const invalidConfigValue = defineRule({
     }
 
     for (const { key, value } of readSettings(deployment)) {
-      const { words: known, isTolerated } = choices.find(({ keys }) => keys.includes(key)) ?? {};
+      const {
+        words: known,
+        isTolerated,
+        ignoresCase,
+      } = choices.find(({ keys }) => keys.includes(key)) ?? {};
       if (known === undefined || typeof value !== "string" || value === "") continue;
-      if (known.some((word) => word.toLowerCase() === value.toLowerCase())) continue;
-      const near = suggest(value, known);
-      const mayBeNew = isUnknownPatch(deployment.milvusVersion);
+      const same = known.find((word) => word.toLowerCase() === value.toLowerCase());
+      if (same === value || (same !== undefined && ignoresCase)) continue;
+      const near = same === undefined ? suggest(value, known) : { name: same, only: true };
+      const mayBeNew = same === undefined && isUnknownPatch(deployment.milvusVersion);
       report(mayBeNew ? "newer" : "unknown", {
         at: ["configuration", key],
         params: { key, words: `${known.slice(0, -1).join(", ")} or ${known.at(-1)}`, value },

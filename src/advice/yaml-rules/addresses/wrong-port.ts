@@ -5,6 +5,7 @@ import { roles } from "../../../catalog/milvus/roles.ts";
 import { isLikeMinio } from "../../../catalog/products.ts";
 import { message } from "../../../compiler/passes/rule.ts";
 import { flagOf } from "../../../view/cluster/commands.ts";
+import { s3AddressOf } from "../../../view/cluster/object-servers.ts";
 import { lacksS3 } from "../../../view/cluster/seaweedfs.ts";
 import { hostOf } from "../../../view/cluster/stores.ts";
 import { titleOf } from "../../../view/kubernetes/objects.ts";
@@ -16,7 +17,7 @@ import { listeningOf, portsToDial, targetOf } from "../listening.ts";
 import { podOf, servicesOf } from "../pods.ts";
 import type { LintContext } from "../rule.ts";
 import { defineFileRule } from "../rule.ts";
-import { isSettled, serversOf } from "../view-queries.ts";
+import { isSettled, serversOf, sharesLoopback } from "../view-queries.ts";
 
 export const wrongPort = defineFileRule({
   code: "wrong-port",
@@ -28,6 +29,7 @@ export const wrongPort = defineFileRule({
   source: "milvus-io/milvus#43240, #45688",
   messages: {
     absent: message`Milvus connects to "${"name"}" on port ${"port"}, but "${"name"}" doesn't start its S3 API`,
+    loopback: message`"${"name"}" only listens on ${"host"}, where Milvus can't reach it`,
     dialled: message`Milvus connects to ${"host"} on port ${"port"}, but "${"name"}" is reachable on port ${"right"}`,
     forwarded: message`this entry forwards to port ${"port"}, but "${"name"}" listens for clients on port ${"right"}`,
     empty: message`this entry has no container port, because the variable ${"variable"} is empty`,
@@ -59,6 +61,16 @@ export const wrongPort = defineFileRule({
         });
         continue;
       }
+      const bound = s3AddressOf(server);
+      const boundHost = hostOf(currentText(bound));
+      if (bound && /^(?:localhost|127\.)/.test(boundHost) && !context.roles.some(sharesLoopback))
+        report("loopback", {
+          at: bound.at ?? server.at,
+          component: server.component,
+          params: { name: server.name, host: boundHost },
+          help: `Remove ${boundHost} from the address.`,
+        });
+
       const open = portsToDial(context, server, host);
       const [right] = open;
       if (right === undefined || open.includes(port)) continue;

@@ -8,6 +8,7 @@ export { missingDeployMode } from "./missing-deploy-mode.ts";
 export { missingRestartPolicy } from "./missing-restart-policy.ts";
 export { overlappingUpdate } from "./overlapping-update.ts";
 export { strictLiveness } from "./strict-liveness.ts";
+export { uncreatedTopics } from "./uncreated-topics.ts";
 export { unexpandedVariable } from "./unexpanded-variable.ts";
 export { unjoinedReplicas } from "./unjoined-replicas.ts";
 export { unlimitedLog } from "./unlimited-log.ts";
