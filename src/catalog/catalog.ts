@@ -48,6 +48,8 @@ export interface ClusterContext {
   readonly attuCertificate?: string | undefined;
   /** What `config` sets, keyed by `normalizeKey(name)`. */
   readonly config: ReadonlyMap<string, Template>;
+  /** With `allow logged-storage-key`, Milvus keeps its own log level. */
+  readonly acceptsLoggedKey?: boolean;
   /** The prefix of the channels if the cluster is a standby, and nothing else gives it one. */
   readonly standbyPrefix?: string | undefined;
   readonly workloads?: readonly Workload[] | undefined;

@@ -11,13 +11,14 @@ import { cloudAt, cloudOf, isAmazonHost } from "../stores/clouds.ts";
 import { unlessConfigured } from "../variables.ts";
 import { hasFeature, isAtLeast } from "../version.ts";
 import { handoverKeys } from "./handover.ts";
+import { hasRealStorageKey, logsStorageKey } from "./logged-key.ts";
 
 export interface Correction {
   readonly variable: string;
   /** The key of milvus.yaml, if the variable stands for one. */
   readonly key?: string;
   readonly value: string;
-  readonly appliesTo: (context: ClusterContext) => boolean;
+  readonly appliesTo: (context: ClusterContext, role: string) => boolean;
 }
 
 export const syncIntervalKey = "woodpecker.logstore.segmentSyncPolicy.maxInterval";
@@ -28,7 +29,18 @@ const checksumKey = "minio.ssl.useCRC32C";
 
 const forKey = (key: string) => ({ key, variable: environmentName(key) });
 
+export const quietLog: Correction = {
+  ...forKey("log.level"),
+  value: "warn",
+  // With this value, the object store's secret key stays out of the log.
+  appliesTo: ({ milvusVersion, objects, config, acceptsLoggedKey }, role) =>
+    logsStorageKey(milvusVersion, role) &&
+    hasRealStorageKey(objects.credentials?.password, config) &&
+    !acceptsLoggedKey,
+};
+
 export const corrections: readonly Correction[] = [
+  quietLog,
   {
     // An insert waits for the next upload. A cloud bills each one, and several members each write a part of it.
     ...forKey(syncIntervalKey),
@@ -119,9 +131,9 @@ export const corrections: readonly Correction[] = [
   },
 ];
 
-export function correctedVariables(context: ClusterContext): readonly Variable[] {
+export function correctedVariables(context: ClusterContext, role: string): readonly Variable[] {
   return corrections
-    .filter(({ appliesTo }) => appliesTo(context))
+    .filter(({ appliesTo }) => appliesTo(context, role))
     .flatMap(({ variable, value }) => unlessConfigured(context, variable, value));
 }
 

@@ -25,7 +25,7 @@ export function milvusVariables(
 ): readonly Variable[] {
   const all = [
     ...clientVariables(context),
-    ...correctedVariables(context),
+    ...correctedVariables(context, role.name),
     ...naming(context),
     ...ports(context, role.name, roles),
     ...standby(context, role.name, roles),

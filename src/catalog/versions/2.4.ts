@@ -35,6 +35,9 @@ export const line24: MilvusLine = {
   ownVariables: [],
   features: {
     ...line23.features,
+    // Each index build logs the object store's secret key at the level `info`: internal/indexnode/task_index.go. In 2.6
+    // and 3.0, each sort compaction does: internal/datanode/compactor/sort_compaction.go, milvus-io/milvus#53190.
+    loggedStorageKey: "2.4.7",
     // The image has a file that limits the size and history of embedded etcd: configs/advanced/etcd.yaml.
     embeddedEtcdFile: "2.4.0",
     // milvus-io/milvus#31668: no patch of 2.3 reads `etcd.auth` (pkg/util/paramtable/service_param.go @2.3.22).

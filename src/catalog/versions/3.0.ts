@@ -51,9 +51,13 @@ export const line30: MilvusLine = {
   },
   // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19. Only this user and its group
   // may execute Milvus, which has mode 774: build/docker/milvus/ubuntu22.04/Dockerfile, milvus-io/milvus#46897.
+  // cmd/roles/roles.go @3.0.3, `NewRootCredentialVerifier`. Earlier patches get it too, so that they can roll to that one.
+  calls: [...line26.calls, { from: "datanode", to: "mixcoord", why: "verifies the root password" }],
   imageUser: { uid: 999, gid: 999 },
   features: {
     ...line26.features,
+    // milvus-io/milvus#53226. No release of 2.6 has the same fix, #57695, yet.
+    hiddenStorageKey: "3.0.2",
     // librdkafka 2.6.1: milvus-io/milvus#53086.
     kafka4Scram: "3.0.2",
     // milvus-io/milvus#52027, in the release notes of 3.0.1.

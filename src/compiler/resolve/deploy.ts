@@ -18,13 +18,22 @@ import { imageOf } from "../../catalog/images.ts";
 import { functionProviders } from "../../catalog/keys/functions.ts";
 import { configuredServices, proxyToObjects } from "../../catalog/keys/needs.ts";
 import { keyValues } from "../../catalog/keys/values.ts";
+import { loggedKeyCode } from "../../catalog/milvus/logged-key.ts";
 import { autoscaledRoleSizes, defaultRoleSizes, planMilvus } from "../../catalog/milvus/milvus.ts";
 import { waitsFor } from "../../catalog/processes.ts";
 import { productOf } from "../../catalog/products.ts";
 import type { Resolved } from "../../ir/origins.ts";
 import { redirected } from "../../ir/registry.ts";
 import type { Component, Connection, Deployment } from "../../ir/schema.ts";
-import { argumentOf, type Body, enabled, hasWord, numberOf, textArgument } from "../bind/bound.ts";
+import {
+  argumentOf,
+  type Body,
+  enabled,
+  entriesOf,
+  hasWord,
+  numberOf,
+  textArgument,
+} from "../bind/bound.ts";
 import { printOwnChoices } from "../bind/not-inherited.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import { readAfter } from "./after.ts";
@@ -254,6 +263,9 @@ function clusterContextOf(
       ? certificateOf(context, attu, "attu")?.secret
       : undefined,
     config,
+    acceptsLoggedKey: entriesOf(cluster.body, "allow").some(
+      (allow) => textArgument(allow, "code") === loggedKeyCode,
+    ),
     standbyPrefix: standbyPrefix(context, config),
     monitor: monitorOf(context),
   };

@@ -58,17 +58,19 @@ export function roleLeaf(leaf: Leaf, subject: Subject): Leaf {
     yieldsTo: (sourceKeys.get(name) ?? []).map((one) => layout.outputPath(one.split("."))),
     from: ["components", component.name, "variables", name],
   };
-  if (statedFor(component, layout).variables.includes(name)) return variable;
+  // Each key of an old Milvus becomes a variable.
+  const isConfigured = layout.deployment.configuration.settings.some(
+    ({ key }) => key.toUpperCase().replaceAll(".", "_") === name,
+  );
+  if (isConfigured || statedFor(component, layout).variables.includes(name)) return variable;
   const isCorrection = correctionOf({ name, value: textOfLeaf(leaf) }) !== undefined;
   return opinionIf(isCorrection || isRepeatedVariable(name, leaf, layout), variable);
 }
 
 function isRepeatedVariable(name: string, leaf: Leaf, { deployment }: Installation): boolean {
-  const { configuration, stated } = deployment;
-  const isConfigured = ({ key }: { key: string }) =>
-    key.toUpperCase().replaceAll(".", "_") === name;
-  // A value from a Secret, and each key of an old Milvus, becomes a variable.
-  if (valueAt(leaf.value, ["valueFrom"]) || configuration.settings.some(isConfigured)) return false;
+  const { stated } = deployment;
+  // A value from a Secret becomes a variable.
+  if (valueAt(leaf.value, ["valueFrom"])) return false;
   if (name === "MINIO_REGION") return !stated?.region;
   const { placement, login } = dependencyOf(deployment, "objects");
   if (placement === "deployed" && Object.values(login ?? {}).includes(name)) return true;

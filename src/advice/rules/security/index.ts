@@ -3,6 +3,7 @@ export { defaultRootPassword } from "./default-root-password.ts";
 export { enabledIntrospection } from "./enabled-introspection.ts";
 export { exposedConsole } from "./exposed-console.ts";
 export { knownVulnerability } from "./known-vulnerability.ts";
+export { loggedStorageKey } from "./logged-storage-key.ts";
 export { missingAuthorization } from "./missing-authorization.ts";
 export { openManagementPort } from "./open-management-port.ts";
 export { plaintextCredentials } from "./plaintext-credentials.ts";

@@ -1,6 +1,6 @@
 /** What the operator decides by itself: which roles it starts, and the security settings of its init container. */
 import { isAtLeast } from "../../../catalog/version.ts";
-import { get, textAt } from "../../../view/node.ts";
+import { entriesAt, get, textAt } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import { objectNamed } from "../pods.ts";
 import type { ViewContext } from "../rule.ts";
@@ -65,22 +65,26 @@ export const versionTraps: readonly Trap[] = [
 
 const securityLabel = "pod-security.kubernetes.io/enforce";
 
-/** zilliztech/milvus-operator pkg/controllers/deployments.go, `renderInitContainer`. */
+/** zilliztech/milvus-operator pkg/controllers/deployments.go @1.3.12, `updateConfigSecurityContext`. */
 export function reportRestrictedNamespace({ view, report }: ViewContext<typeof messages>): void {
   if (view.target !== "operator") return;
   const namespace = objectNamed(view, "Namespace", currentText(view.place.namespace));
   const level = get(namespace, "metadata", "labels", securityLabel);
   if (level === undefined || textAt(level) !== "restricted") return;
 
+  const components = get(view.root, "spec", "components");
+  const contexts = [components, ...entriesAt(components).map(([, role]) => role)];
+  if (contexts.some((one) => get(one, "securityContext", "capabilities", "drop"))) return;
+
   report("found", {
     at: level.at,
     params: {
       key: securityLabel,
-      problem: "is \"restricted\", a level that the operator's pods can't meet",
+      problem: "is \"restricted\", a level that the operator's pods don't meet by default",
     },
-    why:
-      "Their init container doesn't drop its capabilities, and no setting changes that. " +
-      "Kubernetes won't create any Milvus pods.",
-    help: "Set the level to `baseline`, or run Milvus in a namespace that has that level.",
+    why: "Their containers don't drop their capabilities, so Kubernetes won't create any Milvus pods.",
+    help:
+      "Set `spec.components.securityContext` to meet that level, which works with operator 1.3.12 and later. Or " +
+      "run Milvus in a namespace with the level `baseline`.",
   });
 }

@@ -211,7 +211,7 @@ const movedAddress = defineChange({
   example: {
     target: "k8s",
     before: "standalone < milvus 2.6.27 >",
-    after: "standalone < milvus 2.6.27; expose client 19531 >",
+    after: "standalone < milvus 2.6.27; expose client 127.0.0.1:19531 >",
   },
   find(comparison) {
     const { before, after, isOtherInstallation } = comparison;

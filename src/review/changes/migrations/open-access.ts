@@ -5,13 +5,16 @@ import { exposedConsole } from "../../../advice/rules/security/exposed-console.t
 import { missingAuthorization } from "../../../advice/rules/security/missing-authorization.ts";
 import { unclaimedAttu } from "../../../advice/rules/security/unclaimed-attu.ts";
 import { hasDatabase } from "../../../catalog/components/attu.ts";
-import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import { normalizeKey, rootPasswordKey } from "../../../catalog/configuration.ts";
 import { isTrue } from "../../../catalog/keys/values.ts";
+import { correctionOf, quietLog } from "../../../catalog/milvus/corrections.ts";
+import { loggedKeyCode } from "../../../catalog/milvus/logged-key.ts";
 import { clientPort } from "../../../catalog/milvus/roles.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { firstManagementSwitch, isAtLeast, managementSwitchOf } from "../../../catalog/version.ts";
 import { exposedStore } from "../../../compiler/passes/ports/exposed-store.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
+import { hasChartDefaults } from "../../../ir/own-values.ts";
 import { clientPublications, dependencyOf, isKubernetes } from "../../../ir/queries.ts";
 import { admitsOnlyNamespace } from "../../../ir/reach.ts";
 import { resolvedOf } from "../../../view/value.ts";
@@ -22,7 +25,7 @@ import { errorsOf, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 
 /** In release 0.18, ports were open unless the cluster file closed them. */
 export function accessPins(cluster: MigratedCluster): readonly Pin[] {
-  const finders = [clientPins, authorizationPins, rootPins, managementPins, storeLoginPins];
+  const finders = [clientPins, rootPins, managementPins, storeLoginPins];
   return finders.flatMap((find) => find(cluster));
 }
 
@@ -81,14 +84,16 @@ function clientPins(cluster: MigratedCluster): readonly Pin[] {
   ];
 }
 
-function authorizationPins(cluster: MigratedCluster): readonly Pin[] {
+/** Up to release 0.20, a port that other hosts can reach needed no statement about logins. */
+export function authorizationPins(cluster: MigratedCluster): readonly Pin[] {
   if (wasOn(cluster, authorizationKey) || errorsOf(missingAuthorization, cluster).length === 0)
     return [];
-  if (!wasOpen(cluster, ({ isForClients }) => isForClients)) return [];
+  if (!wasOpen(cluster, ({ isForClients, key }) => isForClients || key.startsWith("clients")))
+    return [];
   return [
     {
       path: [["authorization", "off not-inherited"]],
-      why: "the build would fail, because a load balancer, Ingress or gateway now needs `authorization on` or `off`",
+      why: "the build would fail, because Milvus now needs `authorization on` or `off` if other hosts can reach it",
       alternative: "To require authentication instead, see `milvusc explain passwords`.",
     },
   ];
@@ -189,6 +194,34 @@ function storeLoginPins(cluster: MigratedCluster): readonly Pin[] {
       alternative:
         `The default credentials of ${product} are publicly known. To replace them, ` +
         "see `milvusc explain passwords`.",
+    },
+  ];
+}
+
+/** Keeps the log level of the roles that print the object store's key, so that they don't restart. */
+export function logLevelPins({ old, deployment, pinned, target }: MigratedCluster): readonly Pin[] {
+  const isQuieted = deployment.components.some(
+    ({ name, variables }) =>
+      variables.some((variable) => correctionOf(variable) === quietLog) &&
+      pinned.origins.spanOf(["components", name, "variables", quietLog.variable]) === undefined &&
+      pinned.origins.spanOf(["configuration", "log.level"]) === undefined,
+  );
+  if (!isQuieted || hasChartDefaults(deployment, target.name)) return [];
+
+  const hadLevel = [old.settings, ...(old.roleSettings?.values() ?? [])].some(
+    (settings) => resolvedOf(settingOf({ settings }, "log.level")) === quietLog.value,
+  );
+  const isOverridden = target
+    .ownSettings?.(pinned)
+    .some(({ name }) => normalizeKey(name) === "loglevel");
+  if (hadLevel || isOverridden) return [];
+
+  return [
+    {
+      path: [[`allow ${loggedKeyCode}`, '"Milvus already logged the key" not-inherited']],
+      why: "Milvus would restart with the log level `warn`, which keeps the object store's secret key out of its log",
+      alternative:
+        "It's safer to remove `allow logged-storage-key` again, accept the restart, and then replace the key.",
     },
   ];
 }

@@ -5,7 +5,7 @@ import { isAtLeast } from "../../../catalog/version.ts";
 import type { Resolved } from "../../../ir/origins.ts";
 
 /** The newest release that has a row in `changedMeanings`. */
-export const lastChangeOfMeaning = "0.20.0";
+export const lastChangeOfMeaning = "0.21.0";
 
 /** Returns the release of milvusc that wrote a file. */
 export function releaseOfStamp(stamp: Stamp): string {

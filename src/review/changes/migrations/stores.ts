@@ -1,6 +1,8 @@
-/** Pins for the store defaults that changed in releases 0.19 and 0.20. */
+/** Pins for the store defaults that changed in release 0.19 and later. */
 
+import { imagesOf } from "../../../../targets/shared/emitted.ts";
 import { listUnchosenSettings } from "../../../advice/rules/survival/missing-store-choice.ts";
+import { isSiloImage } from "../../../catalog/charts/silo.ts";
 import { authorityKey } from "../../../catalog/components/cloud-stores.ts";
 import { imageOf, releaseOf } from "../../../catalog/images.ts";
 import { findUnsafeLogStore } from "../../../catalog/stores/woodpecker-log.ts";
@@ -111,3 +113,33 @@ export function authorityPins(cluster: MigratedCluster): readonly Pin[] {
     alternative: "It's safer to verify. To do that, use `verify on` instead of `verify off`.",
   }));
 }
+
+/** Keeps the image of an object store that would get Silo's newest. Its replicas can't be updated one at a time. */
+export function siloPins(cluster: MigratedCluster): readonly Pin[] {
+  const { old, deployment, pinned, target } = cluster;
+  const { product, members } = dependencyOf(deployment, "objects");
+  const store = deployment.components.find(({ name }) => name === product);
+  if (store === undefined || pinned.origins.spanOf(["components", product, "image"])) return [];
+
+  const [image, oldImage] = [
+    [...imagesOf(pinned, target)].find(isSiloImage),
+    resolvedOf(
+      old.workloads.find(({ name }) => storeOf(old, "objects")?.workloads.includes(name))?.image,
+    ),
+  ];
+  const oldRelease = releaseOf(oldImage ?? (product === "silo" ? formerSilo : store.image));
+  if (image === undefined || oldRelease === releaseOf(image)) return [];
+
+  return [
+    {
+      path: [
+        [`storage ${product}`, members > 1 ? `(${members})` : ""],
+        ["image", printText(oldImage ?? store.image.replace(/[^:]+$/, oldRelease))],
+      ],
+      why: `the object store would restart with the image ${image}, and you may not be able to go back`,
+    },
+  ];
+}
+
+/** The default up to release 0.20. The saved state of a stopped cluster may have no image. */
+const formerSilo = "pgsty/silo:RELEASE.2026-11-12T00-00-00Z";
