@@ -163,3 +163,19 @@ export type Spelled =
   | "config"
   | "ports"
   | "health";
+
+export interface WrittenVariable {
+  readonly component: string;
+  readonly name: string;
+  readonly span: Span;
+}
+
+/** Returns the variables that the user wrote in a `variables` block. */
+export function writtenVariables({ deployment, origins }: Resolved): readonly WrittenVariable[] {
+  return deployment.components.flatMap(({ name: component, variables }) =>
+    variables.flatMap(({ name }) => {
+      const origin = origins.get(["components", component, "variables", name]);
+      return origin?.kind === "written" ? { component, name, span: origin.span } : [];
+    }),
+  );
+}

@@ -37,13 +37,7 @@ export async function buildFolders(call: Call): Promise<number> {
   const planned = await planFolders(call);
   if (planned === undefined) return exitCodes.errors;
 
-  // `apply` doesn't need this check, because it compares with the cluster.
   const { plan, diagnostics } = planned;
-  const hasIgnoredOutput = plan.folders.some(({ comparison }) =>
-    comparison?.newClusters.some(({ isIgnored }) => isIgnored),
-  );
-  if (hasIgnoredOutput && !(await (await loadPins()).checkIgnoredClusters(call, plan)))
-    return exitCodes.errors;
 
   // The hook `milvusc-check` shows the warnings.
   const isBrief = has("check") && isInHook(host);

@@ -12,7 +12,7 @@ import type { Allowance, Deployment } from "../../ir/schema.ts";
 import { allowsOf, isFor } from "../../view/allow.ts";
 import type { View } from "../../view/view.ts";
 import { shortHandoverCode, unexplainedCode } from "./diagnostics.ts";
-import { type Snapshot, sourcesOf } from "./files/snapshot.ts";
+import { type Snapshot, sourcesOf, withoutFiles } from "./files/snapshot.ts";
 import { guardOf } from "./guards.ts";
 import type { Change } from "./kind.ts";
 
@@ -86,9 +86,23 @@ export function findAcceptance(
 ): Acceptance | undefined {
   const deployment = after.resolved?.deployment;
   const all = deployment
-    ? acceptancesInProgram(change, before, deployment)
+    ? acceptancesInProgram(
+        change,
+        isUnfinishedBuild(before, after) ? withoutFiles(before) : before,
+        deployment,
+      )
     : acceptancesInComments(change, before, after, views);
   return all.find(({ isUsedUp }) => !isUsedUp) ?? all[0];
+}
+
+/** Returns whether a build of these very files was killed after it had written their header. */
+function isUnfinishedBuild(before: Snapshot, after: Snapshot): boolean {
+  const [old, now] = [before, after].map((snapshot) =>
+    sourcesOf(snapshot)
+      .flatMap(({ text }) => /^# milvusc:files \w+/m.exec(text) ?? [])
+      .join(),
+  );
+  return old !== "" && old === now;
 }
 
 function acceptancesInProgram(

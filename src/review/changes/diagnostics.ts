@@ -57,7 +57,6 @@ export const changeCodes = defineCodes({
     source: "milvusc explain compatibility",
     messages: {
       found: message`cluster "${"cluster"}" relies on defaults that have changed since it was deployed`,
-      unknown: message`cluster "${"cluster"}" doesn't say who can connect, and the default has changed`,
     },
     examples: {
       wrong: "// Release 0.1 built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",

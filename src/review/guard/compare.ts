@@ -90,7 +90,7 @@ export async function compareFolder(
     if (output.states[0]?.state === "unchanged" || own.some(({ before }) => before)) continue;
     const found = request.isNewCluster
       ? {}
-      : (await searching()).findEarlier(request, output, accountedFor);
+      : await (await searching()).findEarlier(request, output, accountedFor);
     if (!("stamp" in found)) newClusters.push({ ...found, name });
     else if (!(await recover(found, output)))
       newClusters.push({

@@ -22,7 +22,7 @@ export async function describeAccess(
   const [project] = planned.plan.folders.flatMap(
     ({ verdict }) => verdict?.projects.get(`${snapshot.cluster} ${snapshot.target}`) ?? [],
   );
-  const table = (await snapshot.entry.load()).reach(resolved, undefined, project);
+  const table = (await snapshot.entry.load()).reach(resolved, project);
   const clients = clientsText(table);
   if (clients === undefined) return undefined;
 

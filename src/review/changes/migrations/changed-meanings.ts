@@ -10,11 +10,11 @@ import { changeCodes } from "../diagnostics.ts";
 import { asSentence } from "../sentences.ts";
 import { derivedDiskPins } from "./derived-disks.ts";
 import { firstReleasePins } from "./first-release.ts";
-import { accessPins, loginPins } from "./open-access.ts";
+import { accessPins, authorizationPins, loginPins, logLevelPins } from "./open-access.ts";
 import { type EarlierCluster, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 import { lastChangeOfMeaning } from "./releases.ts";
 import { requiredStatementPins } from "./required-statements.ts";
-import { authorityPins, chartPins, storePins } from "./stores.ts";
+import { authorityPins, chartPins, siloPins, storePins } from "./stores.ts";
 
 interface ChangedMeaning {
   /** The release of milvusc that brought the new default. Clusters from earlier releases may need the pins. */
@@ -33,6 +33,9 @@ const changedMeanings: readonly ChangedMeaning[] = [
   { since: "0.20.0", find: chartPins },
   { since: "0.20.0", find: derivedDiskPins },
   { since: "0.20.0", find: requiredStatementPins },
+  { since: "0.21.0", find: authorizationPins },
+  { since: "0.21.0", find: logLevelPins },
+  { since: "0.21.0", find: siloPins },
 ];
 
 /** Returns the pins that the cluster still needs. A pin can change other defaults, so ask again with them. */

@@ -91,7 +91,7 @@ export async function compareWithEarlier(
 ): Promise<Result<readonly Difference[]>> {
   const { host } = request;
   const folder = host.paths.dirname(main);
-  const lost = lostFiles(host, earlier);
+  const lost = earlier.generated ?? lostFiles(host, earlier);
   const mayStrandData =
     !isSameFolder(host, earlier.folder, folder) &&
     (earlier.inGit !== undefined || (await hasDataBeside(request, earlier)));
@@ -126,7 +126,8 @@ export async function compareWithEarlier(
     }));
   // People also build into a second folder to preview a change or start a separate cluster, so that only warns.
   // That is the case if the earlier files are still on the disk, and their header names this same program.
-  const isSecondFolder = !earlier.inGit && isFromProgram(host, earlier, fileOf(resolved));
+  const isOnDisk = !earlier.inGit && !earlier.generated;
+  const isSecondFolder = isOnDisk && isFromProgram(host, earlier, fileOf(resolved));
   return isSecondFolder
     ? { value: differences.map((one) => asWarning(one, earlier.folder)), diagnostics: [] }
     : { value: differences, diagnostics };
@@ -148,7 +149,9 @@ function asWarning(difference: Difference, folder: string): Difference {
 }
 
 /** Says where the earlier files were found, as a part of a sentence. */
-export function baselineText({ folder, inGit }: EarlierFiles): string {
+export function baselineText({ folder, inGit, generated }: EarlierFiles): string {
+  if (generated)
+    return `the cluster file in the last commit, because ${folderText(folder)} has no previous build`;
   if (inGit === undefined) return `the previous build in ${folderText(folder)}`;
   const commit = inGit.revision === index ? "" : ` in commit ${shortName(inGit.revision)}`;
   return `the previous build of ${folderText(folder)}, as stored in Git${commit}`;
@@ -185,10 +188,15 @@ export async function readEmitted(
 
 function restoreStep(
   host: Host,
-  { folder, inGit }: EarlierFiles,
+  { folder, inGit, generated }: EarlierFiles,
   lost: TextsByName,
   out: string,
 ): Step {
+  if (generated)
+    return {
+      title: "To see how to keep the data, build the last commit first:",
+      commands: ["git stash", "# Repeat this build.", "git stash pop", "# Repeat it once more."],
+    };
   if (inGit === undefined)
     return {
       title: `The previous build is in ${folderText(folder)}, not in ${folderText(out)}:`,

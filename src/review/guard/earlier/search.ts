@@ -1,7 +1,7 @@
 /**
- * Finds the earlier files of a cluster whose output folder lacks them: in Git, or in another folder. The earlier files
- * are the output of the last build, which the cluster is assumed to run from. Without this search, deleting the output
- * would make a running cluster seem new, and a change that loses its data would pass.
+ * Finds the earlier files of a cluster whose output folder lacks them: in Git, in another folder, or else by building
+ * the cluster file of the last commit. The earlier files are the output of the last build, which the cluster is assumed
+ * to run from. Without this search, a running cluster would seem new, and a change that loses its data would pass.
  */
 
 import { mainFiles, readStamp } from "../../../../targets/shared/stamp.ts";
@@ -19,7 +19,8 @@ import { contentOf, isInside, standardInput } from "../../repository/files/sourc
 import { fileOf, fromHere, isSameFolder, realFolder } from "../destinations.ts";
 import type { NewFiles } from "../file-states.ts";
 import type { BuildRequest } from "../request.ts";
-import { type GitRevision, isGitLimit } from "./in-git.ts";
+import { generateFromHead } from "./at-head.ts";
+import { type GitRevision, isGitLimit, type TextsByName } from "./in-git.ts";
 import { type EmittedFiles, emittedBelow, filesOfCluster, isOfCluster } from "./on-disk.ts";
 import {
   filesOfFormerName,
@@ -33,13 +34,13 @@ import {
 export interface EarlierFiles extends EmittedFiles {
   /** Set if some or all of the files are only in Git. */
   readonly inGit?: GitRevision;
+  /** Set if no build was found, and the files come from the cluster file of the last commit. */
+  readonly generated?: TextsByName;
 }
 
 export interface NoEarlierFiles {
   /** Why the cluster may run all the same, such as "this clone is shallow". Missing if the search had no such limit. */
   readonly doubt?: string;
-  /** Set if Git ignores the output folder, so that no fresh clone ever has earlier files. */
-  readonly isIgnored?: true;
 }
 
 /** Emitted files whose main file is in Git, and no longer on the disk. */
@@ -51,11 +52,11 @@ interface LostFiles extends EarlierFiles {
 }
 
 /** Searches for the earlier files of `output`. No name in `accountedFor` is taken for a former name of its cluster. */
-export function findEarlier(
+export async function findEarlier(
   request: BuildRequest,
   output: NewFiles,
   accountedFor: readonly string[],
-): EarlierFiles | NoEarlierFiles {
+): Promise<EarlierFiles | NoEarlierFiles> {
   const { host } = request;
   const onDisk = () => inOtherFolder(request, output, accountedFor);
   try {
@@ -78,6 +79,7 @@ export function findEarlier(
         hasMovedFrom(host, history, files, output),
       ) ??
       lostIn(request, history, "deletedFilesWith").find(isPredecessor) ??
+      (await builtFromHead(request, history, output)) ??
       doubtAboutOrphan(namesakes) ??
       doubtAbout(host, history, output, tracked)
     );
@@ -92,6 +94,18 @@ export function findEarlier(
         `${error.message}\nIf the cluster has never run, skip this search with \`milvusc build --new-cluster\`.`,
     );
   }
+}
+
+async function builtFromHead(
+  request: BuildRequest,
+  history: History,
+  output: NewFiles,
+): Promise<EarlierFiles | undefined> {
+  const generated = await generateFromHead(request, history, output);
+  const stamp = readStamp(generated?.values().next().value ?? "");
+  return (
+    generated && stamp && { folder: request.host.paths.dirname(output.main), stamp, generated }
+  );
 }
 
 /**
@@ -260,7 +274,6 @@ function doubtAbout(
       doubt:
         `Git ignores the files in ${folderText(host.paths.dirname(main))}, ` +
         "so a previous build wouldn't be in this checkout",
-      isIgnored: true,
     };
   return history.isShallow()
     ? {
