@@ -69,11 +69,20 @@ const namedByUser = anyOf(String.raw`
 
 /** These sections have only labels of nodes and pods, or the mounts and ports of a container. */
 const publicSections = /^(?:nodeSelector|matchLabels|selector|volumes|ports)$/;
-const standardLabel = /^(?:app\.kubernetes\.io\/|helm\.sh\/chart$)/;
+/**
+ * The labels and annotations of Kubernetes, of the tools that install Milvus, and of milvusc. A hash of the
+ * configuration would let somebody test guesses of its secrets.
+ */
+const standardLabel =
+  /^(?:milvusc[./](?!config$)|(?:(?:app|pod-security)\.kubernetes\.io|helm\.sh|argocd\.argoproj\.io|[\w.]+\.fluxcd\.io)\/)/;
+
+/** Selectors and many annotations have a short word or a component's name, which a finding about them must show. */
+const labelWord =
+  /^(?:[a-z]{1,10}|[A-Z]{1,5}|[a-z-]*(?:milvus|etcd|minio|pulsar|kafka|node|coord)[a-z-]*\d?)$/;
 
 /** These sections hold environment variables, or the keys of Milvus' configuration. */
 const settingSections = anyOf(String.raw`
-  env environment extraEnv(?:Vars|s)? envVars configData USER_YAML (?:user|milvus|default)\.ya?ml`);
+  env environment extraEnv(?:Vars|s)? envVars httpHeaders configData USER_YAML (?:user|milvus|default)\.ya?ml`);
 
 /** A switch, a level of logging, a small number or an amount with its unit cannot be a secret under any name. */
 const harmlessValue = anyOf(String.raw`
@@ -146,7 +155,8 @@ export function isPublicField(path: readonly string[], text: string): boolean {
   if (section !== -1) {
     const file = path.findLastIndex((key) => /[._]ya?ml$/i.test(key));
     const name = path.slice(Math.max(section, file) + 1).join(".");
-    return standardLabel.test(name) || isPublicSetting(name, text);
+    const isKnown = isLabelSection(path[section] ?? "") ? isKnownLabel : isKnownSetting;
+    return isKnown(name, text) && hideValue(name, text) === text;
   }
 
   const field = path.at(-1) ?? "";
@@ -183,4 +193,14 @@ function findInAnyLine(name: string): ConfigurationKey | undefined {
     map ??= found?.key;
   }
   return map;
+}
+
+/** Returns whether this key has labels or annotations. */
+export function isLabelSection(key: string): boolean {
+  return /^\w*(?:[aA]nnotations|[lL]abels)$/.test(key);
+}
+
+/** Like `isKnownSetting`, for a label or an annotation. */
+export function isKnownLabel(name: string, text: string): boolean {
+  return standardLabel.test(name) || labelWord.test(text) || isKnownSetting(name, text);
 }

@@ -5,7 +5,12 @@
 import { kindToHide, type NameKind } from "../base/diagnostics/secrets/names.ts";
 import { type SecretRange, secretParts } from "../base/diagnostics/secrets/range.ts";
 import { type SourceFile, textOfSpan } from "../base/text/source.ts";
-import { isKnownSetting, isSettingSection } from "../catalog/public-values.ts";
+import {
+  isKnownLabel,
+  isKnownSetting,
+  isLabelSection,
+  isSettingSection,
+} from "../catalog/public-values.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "./node.ts";
 import { outlineOf } from "./outline.ts";
 
@@ -118,7 +123,7 @@ const variableName = /^[A-Z][A-Z\d]*(?:_[A-Z\d]+)+$/;
 const fileName = /\.(?:ya?ml|json|sh|py|lua|conf|cfg|properties|toml|ini|txt|pem|crt)$/;
 const assignment = /^["']?([\w.-]+)=/;
 
-/** Returns the values of all variables and Milvus keys. `isSettings` is true for a file such as user.yaml. */
+/** Returns the values of variables, Milvus keys and labels. `isSettings` is true for a file such as user.yaml. */
 export function settingValuesIn(
   source: SourceFile,
   parse: Parse,
@@ -148,7 +153,22 @@ export function settingValuesIn(
       if (key === "data" && textAt(node, "kind") === "ConfigMap")
         for (const [entry, text] of entriesAt(value))
           visit(text, isFile(entry, text) ? nameBelow(undefined, entry, key) : entry, entry);
+      else if (!name && isLabelSection(key)) visitLabels(value);
       else visit(value, nameBelow(name, key, parent), key);
+    }
+  };
+
+  /** Compose also takes a list of `KEY=VALUE`. */
+  const visitLabels = (section: YamlNode): void => {
+    const listed = itemsAt(section).map(
+      (item) => [/^[^=]*(?==)/.exec(textAt(item) ?? "")?.[0], item] as const,
+    );
+    for (const [name, node] of [...entriesAt(section), ...listed]) {
+      if (name === undefined || node.fields || node.items || node.value === null) continue;
+      const skipped = section.items ? textOfSpan(node.at).indexOf("=") + 1 : 0;
+      const text = String(node.value).slice(section.items ? name.length + 1 : 0);
+      if (!isKnownLabel(name, text))
+        add({ name, start: node.at.start + skipped, end: node.at.end, text });
     }
   };
 

@@ -13,7 +13,7 @@ import { type SecretRange, secretParts } from "../../base/diagnostics/secrets/ra
 import { editDistance } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
-import { isKnownSetting, settingAt } from "../../catalog/public-values.ts";
+import { isKnownLabel, isKnownSetting, settingAt } from "../../catalog/public-values.ts";
 import { lex } from "./lex.ts";
 import { closes, endOf, isBelow, opens } from "./tokens.ts";
 
@@ -108,6 +108,8 @@ function splitStatements(tokens: readonly IToken[]): readonly Statement[] {
 function unknownValuesIn(text: string, { words, isSetting }: Statement): readonly SecretRange[] {
   const [keyword, ...rest] = words;
   if (keyword?.image === "set" && !isSetting) return unknownOverrides(text, rest);
+  if (/^(?:label|annotate)$/.test(keyword?.image ?? "") && !isSetting)
+    return unknownLabel(text, rest);
 
   // Without braces, the statement is invalid, and a diagnostic quotes it.
   const isWithoutBraces = settingKeyword.test(keyword?.image ?? "");
@@ -127,6 +129,13 @@ function unknownValuesIn(text: string, { words, isSetting }: Statement): readonl
     ? []
     : secretParts(text, { start, end: endOf(name) }, "unknown");
   return [...own, ...unknownAmong(text, variable, values)];
+}
+
+/** The statement ends with the key and its value. */
+function unknownLabel(text: string, words: readonly IToken[]): readonly SecretRange[] {
+  const [key, value] = words.slice(-2);
+  const isKnown = !key || !value || isKnownLabel(contentOf(key), contentOf(value));
+  return isKnown ? [] : partsOf(text, value, "unknown");
 }
 
 /** `set` can reach a key of Milvus, or give a whole list of variables as YAML. */

@@ -429,7 +429,9 @@ test("each variable that milvusc generates is known", () => {
       .filter((range) => !passwords.some(({ start }) => start === range.start))
       .map(({ start, end }) => source.text.slice(start - 40, end));
   });
-  expect(hidden).toEqual([]);
+  expect(
+    hidden.filter((text) => !/(?:checksum\/configuration|milvusc\/config): \S+$/.test(text)),
+  ).toEqual([]);
 });
 
 test("any name is hidden, in each place of a cluster file and of YAML", async () => {

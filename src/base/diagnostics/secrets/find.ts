@@ -154,6 +154,9 @@ function valuesBeforeNames(text: string): readonly SecretRange[] {
 
 const quotedValue =
   /(?:[&!]\S{1,60} +)?(?:\\".{0,300}?\\"|"(?:[^"\\\n]|\\.)*"|'(?:[^'\n]|'')*')(?![^\s,;}\]"'])/y;
+/** A list or a map on one line, with one more level inside. */
+const flowValue =
+  /\[(?:[^[\]\n]|\[[^\]\n]{0,300}\]){0,300}\]|\{(?![{%])(?:[^{}\n]|\{[^}\n]{0,300}\}){0,300}\}/y;
 const wordValue = /["']?(?:\$\{[^{}\n]*\}|\{\{.{0,300}?\}\}|[^\s"',;}\]])*/y;
 
 /** `indent` is that of the key, if the value takes the rest of its line and the lines that are indented further. */
@@ -166,7 +169,9 @@ function valueEnd(text: string, start: number, indent: number | undefined): numb
     String.raw`(?!#|\s).(?:(?! #).)*(?:(?:\r?\n)+[ \t]{${(indent ?? 0) + 1}}.*)*`,
     "y",
   );
-  return start + (lengthOf(quotedValue) ?? lengthOf(indent === undefined ? wordValue : lines) ?? 0);
+  const rest =
+    indent === undefined ? (lengthOf(flowValue) ?? lengthOf(wordValue)) : lengthOf(lines);
+  return start + (lengthOf(quotedValue) ?? rest ?? 0);
 }
 
 function mentionsSecret(line: string): boolean {
