@@ -77,6 +77,7 @@ export function extractScripts(services: readonly Service[]): Extended {
 
   const header = [
     "The long scripts of the services in compose.yaml, which extend the ones in this file.",
+    "Besides the data check, these are the scripts that heal MinIO and start Pulsar, if the cluster needs them.",
     "Keep and commit the two files together.",
   ];
   return {

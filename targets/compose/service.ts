@@ -25,6 +25,7 @@ import {
 } from "../../src/ir/service-names.ts";
 import { mayStartWithout, profilesOf } from "../../src/ir/service-profiles.ts";
 import { restartOf } from "../../src/ir/target-settings.ts";
+import { withRemark } from "../shared/remarks.ts";
 import { settingsText } from "../shared/settings-file.ts";
 import { isOnForeignNetwork } from "./attachment.ts";
 import { backupVariables } from "./backup.ts";
@@ -288,7 +289,7 @@ function environment(
   added: readonly (readonly [string, Yaml])[],
 ): Yaml {
   const own = variables.map(
-    ({ name, value }) => [name, renderText(value, reader, layout)] as const,
+    ({ name, value }) => [name, withRemark(name, renderText(value, reader, layout))] as const,
   );
   return nonEmpty(new Map<string, Yaml>([...own, ...added]));
 }

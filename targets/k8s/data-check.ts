@@ -52,18 +52,26 @@ export function dataCheck(component: Component, { deployment }: Layout): Added {
   if (!isChecked(component, deployment) || !hasCheck(deployment))
     return { words: [], variables: [], environment: [], mounts: [], volumes: [] };
   // Optional, so that a missing ConfigMap stops no healthy cluster.
-  const from = (variable: string, name: string, key: string): Yaml => ({
-    name: checkPrefix + variable,
+  const from = (variable: string, name: string, key: string, after: string): Yaml => ({
+    name: noted(checkPrefix + variable, { after }),
     valueFrom: { configMapKeyRef: noted({ name, key, optional: true }, { flow: true }) },
   });
   const record = [
     { name: `${checkPrefix}STORES`, value: literal(storedData(deployment)) },
-    from("RECORDED", recordName, "is"),
+    from("RECORDED", recordName, "is", "the data stores that this cluster was started with"),
   ];
   return {
     words: ["bash", `${folder}/${file}`],
     variables: checkVariables(dataCheckModeOf(component, deployment), deployment),
-    environment: [...(hasOwnData(deployment) ? record : []), from("AFRESH", afreshName, "newest")],
+    environment: [
+      ...(hasOwnData(deployment) ? record : []),
+      from(
+        "AFRESH",
+        afreshName,
+        "newest",
+        "only exists after you accept a refusal of the data check",
+      ),
+    ],
     mounts: [{ name: scriptName, mountPath: folder, readOnly: true }],
     volumes: [{ name: scriptName, configMap: { name: scriptName } }],
   };

@@ -3,7 +3,7 @@
 import { healsOn } from "../../../src/catalog/stores/heal-obstacles.ts";
 import { healArgument, healVariables } from "../../../src/catalog/stores/healing.ts";
 import { chartExtendsRetention, chartKafkaScript } from "../../../src/catalog/stores/long-stop.ts";
-import { nonEmpty, type Yaml } from "../../../src/compiler/artifact.ts";
+import { nonEmpty, noted, type Yaml } from "../../../src/compiler/artifact.ts";
 import { formatBytes } from "../../../src/ir/quantity.ts";
 import { loginIn, publishedEndpoint } from "../../../src/ir/queries.ts";
 import type { Component, Template, Variable } from "../../../src/ir/schema.ts";
@@ -18,6 +18,9 @@ import { pulsarValues } from "./pulsar.ts";
 import { kafkaCalls } from "./slots.ts";
 import { passedVariables, variableKeys } from "./variables.ts";
 import { environment, persistence, resources, spreadValues, writtenProbes } from "./workload.ts";
+
+const healRemark =
+  "adds no argument, but starts HEAL_SCRIPT in the background. See `milvusc explain drain`";
 
 type Values = Readonly<Record<string, Yaml>>;
 
@@ -149,7 +152,10 @@ function minio(store: Store, layout: Installation): Values {
     environment: nonEmpty(
       new Map(others.map(({ name, value }) => [name, literal(knownText(value) ?? "")])),
     ),
-    extraArgs: nonEmpty([...consoleArguments(component, layout), ...(heals ? [healArgument] : [])]),
+    extraArgs: nonEmpty([
+      ...consoleArguments(component, layout),
+      ...(heals ? [noted(healArgument, { after: healRemark })] : []),
+    ]),
     ...storeValues(store, layout),
     ...probeKeys(component, layout),
     securityContext: layout.options.assignedIds ? { enabled: false } : undefined,

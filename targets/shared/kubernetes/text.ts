@@ -7,6 +7,7 @@ import type { Yaml } from "../../../src/compiler/artifact.ts";
 import { takeName } from "../../../src/compiler/target.ts";
 import { partsOf } from "../../../src/ir/queries.ts";
 import type { Template, TemplatePart, Variable } from "../../../src/ir/schema.ts";
+import { withRemark } from "../remarks.ts";
 
 type SecretPart = Extract<TemplatePart, { kind: "secret" }>;
 
@@ -64,7 +65,7 @@ export function renderTexts(
   const own = variables.map(({ name, value }): Yaml => {
     const secret = onlySecret(value);
     return secret === undefined
-      ? { name, value: render(value) }
+      ? { name, value: withRemark(name, render(value)) }
       : { name, valueFrom: secretField(secret).source };
   });
   return { environment: [...helpers.values(), ...own], render };
