@@ -209,6 +209,14 @@ const status: Fields<StatusJson> = {
       missing: "The volumes, folders and PVCs that don't exist.",
     },
   ],
+  operation: [
+    "An unfinished upgrade, rollback, migration or restore, or `null`. While there is one, `data.state` is `unknown`.",
+    {
+      name: "What it is, such as `migration`.",
+      step: "The step that it has reached, or `null`.",
+      finish: "How to finish it, or `null`.",
+    },
+  ],
   address: "Where clients connect, as `host:port`, or `null`.",
   startedFrom: "On Compose, the folder that Milvus was started from, if it's a different one.",
   lastApply: [

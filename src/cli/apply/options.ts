@@ -47,7 +47,7 @@ export const procedureOptions: readonly Option[] = [
   },
   {
     name: "rollback",
-    summary: "restore the rollback copy from an upgrade (revert the cluster file first)",
+    summary: "roll back an upgrade (revert the cluster file first), or abandon a migration",
   },
   { name: "move", summary: "migrate the data to the new location in the cluster file" },
   {

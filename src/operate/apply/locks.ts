@@ -3,6 +3,7 @@
 import { formatTime } from "../../base/host/machine.ts";
 import type { Inspected } from "../cluster/docker/objects.ts";
 import type { Procedure } from "../cluster/observations/observations.ts";
+import { adviseWayBack, nameProcedure } from "../cluster/procedures.ts";
 import type { Environment } from "../cluster/tools.ts";
 import type { Refusal } from "./installer.ts";
 
@@ -72,26 +73,35 @@ export function labelProcess({ user }: Environment): Readonly<Record<string, str
   };
 }
 
+/** Returns the sentences that say how an unfinished job can end. */
+export function adviseOnUnfinished(procedure: Procedure): readonly string[] {
+  const { finish: command } = procedure;
+  // A job on Kubernetes can store a sentence, because only a checkout with its change can finish it.
+  const finishing = command?.includes(" in a checkout ")
+    ? `finish it: ${command}`
+    : `run ${command ? `\`${command}\`` : "its script again"} to finish it`;
+  return [
+    `If it's still running, wait for it. Otherwise, ${finishing}.`,
+    ...adviseWayBack(procedure),
+  ];
+}
+
 /** `run` is what TAKE_OVER must name. */
 export function lockRefusal(place: string, procedure: Procedure, run: string | undefined): Refusal {
-  const { job, step, holder, since, finish: command, trace, isUnfinished } = procedure;
-  const name = job.replace(/^move\b/, "migration");
+  const { step, holder, since, trace, isUnfinished } = procedure;
+  const name = nameProcedure(procedure);
   const seen = [
     trace,
     step && `Current step: ${step}`,
     holder && `Started by ${holder} at ${since}`,
   ];
   const details = seen.flatMap((line) => line || []);
-  // A job on Kubernetes can store a sentence, because only a checkout with its change can finish it.
-  const finishing = command?.includes(" in a checkout ")
-    ? `finish it: ${command}`
-    : `run ${command ? `\`${command}\`` : "its script again"} to finish it`;
 
   if (isUnfinished)
     return {
       code: "unfinished-procedure",
       reason: `"${place}" is locked because an earlier ${name} hasn't finished`,
-      remedy: [...details, `If it's still running, wait for it. Otherwise, ${finishing}.`],
+      remedy: [...details, ...adviseOnUnfinished(procedure)],
     };
   return {
     code: "locked-cluster",

@@ -58,7 +58,7 @@ export const procedureRefusals = {
     help: "Run the command in a terminal.",
   },
   "unfinished-upgrade": {
-    summary: "an upgrade is unfinished, but the cluster file has the old version",
+    summary: "an upgrade is unfinished, but the cluster file has another version",
     why: "`--upgrade` reads the new version from the cluster file.",
     help: "To continue the upgrade, set the new version again. To undo it, run `milvusc apply --rollback`.",
   },

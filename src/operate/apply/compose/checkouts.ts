@@ -16,6 +16,7 @@ import {
   nameServices,
   type Project,
 } from "../../cluster/docker/project.ts";
+import { adviseWayBack } from "../../cluster/procedures.ts";
 import type { Refusal } from "../installer.ts";
 import { listOwnSources, resolveFolder } from "../record/docker.ts";
 import { refuseForeignProject, refuseOtherRun } from "../record/renames.ts";
@@ -92,7 +93,10 @@ export function refuseUnfinishedRename(
       reason:
         `the migration from project "${job.project}" hasn't finished, so the copied ` +
         "data may be missing rows",
-      remedy: [`To finish it, run this in the checkout where it was started: ${job.finish}`],
+      remedy: [
+        `To finish it, run this in the checkout where it was started: ${job.finish}`,
+        ...adviseWayBack({ job: "move", finish: job.finish, isUnfinished: true }),
+      ],
     },
   ];
 }

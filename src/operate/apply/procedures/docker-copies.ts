@@ -68,8 +68,8 @@ async function readState(
     ...[program, "run", "--rm", "--user=0", "--network=none", "--security-opt=label=disable"],
     ...["-v", `${volume.name}:/from:ro`, "--entrypoint=bash", image, "-c", printState],
   ]);
-  const [time, stateTime, word] = output.match(/\S+/g) ?? [];
-  return { ...copy, time, stateTime, state: parseCopyState(word) };
+  const [time, stateTime, word, startedVersion] = output.match(/\S+/g) ?? [];
+  return { ...copy, time, stateTime, startedVersion, state: parseCopyState(word) };
 }
 
 /** Returns the copies among these volumes. Before it deletes one, the job also looks at its files. */

@@ -8,7 +8,6 @@ import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { mainFileHash } from "../../../review/changes/procedures/compose-variables.ts";
 import { isStep, moveFor } from "../../../review/changes/procedures/procedure.ts";
 import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
-import { buildCommand } from "../../../review/changes/shell.ts";
 import { linesOfStep, type Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
 import { currentText } from "../../../view/value.ts";
@@ -64,13 +63,20 @@ export async function decideMoveBack(cluster: ProcedureSession): Promise<Decisio
   const { view } = cluster.built;
   const difference = await findDifference(cluster);
   const comparison = (difference?.procedure ?? difference?.onRequest)?.script?.comparison;
-  const { settles: _, ...procedure } = toProcedure(cluster, comparisonOf(view, view), []);
-  const task = {
-    kind: "move",
-    verb: "back",
-    comparison: comparison ?? comparisonOf(view, view),
-  } as const;
-  return toRun({ ...procedure, task, wayBack: [] });
+  return toRun({
+    name: "move",
+    heading: "this will abandon the unfinished migration",
+    question: `Abandon the migration of ${cluster.installer.subject}?`,
+    notes: [],
+    steps: [
+      "check that the old data is still the valid one",
+      "delete the unfinished copy, and start Milvus on the old data",
+    ],
+    task: { kind: "move", verb: "back", comparison: comparison ?? comparisonOf(view, view) },
+    hotfixesAgainst: "earlier files",
+    afterwards: [],
+    wayBack: [],
+  });
 }
 
 /** Returns how the earlier generated files differ from the new ones, if data has to move. */
@@ -211,8 +217,6 @@ function toProcedure(
   comparison: Comparison,
   notes: readonly string[],
 ): Procedure {
-  const { files, options, out } = cluster.emitted.rebuild;
-  const writeScript = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
   return {
     name: "move",
     heading: "this will migrate the data, which causes an outage",
@@ -234,7 +238,7 @@ function toProcedure(
       "The old data was kept. After you've checked your rows, delete it with " +
         `\`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
-    wayBack: [`To abandon the migration, run \`${writeScript}\`, and then \`sh move.sh back\`.`],
+    wayBack: [`To abandon the migration, run \`${applyCommand(cluster, "--rollback")}\`.`],
     afterLoss: [
       "The migration kept the old data, so don't run --delete-copy.",
       "To go back, restore a backup from before the migration. See `milvusc explain restore`.",

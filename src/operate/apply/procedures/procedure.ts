@@ -26,7 +26,7 @@ import {
 import { decideDeletion, decideRollback } from "./copies.ts";
 import { refuseLocked } from "./decisions.ts";
 import { refuseHotfixes } from "./hotfixes.ts";
-import { decideMove } from "./move.ts";
+import { decideMove, decideMoveBack } from "./move.ts";
 import { openReader } from "./reader.ts";
 import { runJob } from "./run.ts";
 import { decideStep } from "./scripted.ts";
@@ -40,11 +40,20 @@ interface Choice {
   decide(cluster: ProcedureSession): Promise<Decision> | Decision;
 }
 
+const migrations = ["move", "move to Kubernetes"];
+
+function isMigrating({ state: { lock } }: ProcedureSession): boolean {
+  return lock?.procedure.isUnfinished === true && migrations.includes(lock.job);
+}
+
 const choices: Readonly<Record<Exclude<ProcedureOption, "--upgrade in-place">, Choice>> = {
   "--upgrade copy": { jobs: ["upgrade"], decide: decideCopy },
   "--upgrade rolling": { jobs: ["rolling upgrade"], decide: decideRolling },
-  "--rollback": { jobs: ["upgrade", "rolling upgrade"], decide: decideRollback },
-  "--move": { jobs: ["move", "move to Kubernetes"], decide: decideMove },
+  "--rollback": {
+    jobs: ["upgrade", "rolling upgrade", ...migrations],
+    decide: (cluster) => (isMigrating(cluster) ? decideMoveBack(cluster) : decideRollback(cluster)),
+  },
+  "--move": { jobs: migrations, decide: decideMove },
   "--delete-copy": { jobs: [], decide: decideDeletion },
 };
 
@@ -105,7 +114,7 @@ export async function runProcedure(
 function chooseStep(launch: Launch): Choice {
   const { kind } = launch.change;
   return {
-    jobs: kind === "move" ? choices["--move"].jobs : [kind],
+    jobs: kind === "move" ? migrations : [kind],
     decide: (cluster) => decideStep(cluster, launch),
   };
 }

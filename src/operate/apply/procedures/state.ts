@@ -54,6 +54,8 @@ export interface Copy {
   readonly state: CopyState;
   /** When it got that state, in ISO 8601. */
   readonly stateTime?: string | undefined;
+  /** On Compose, the Milvus that an upgrade last started on the data. */
+  readonly startedVersion?: string | undefined;
   readonly objects: readonly Storage[];
 }
 

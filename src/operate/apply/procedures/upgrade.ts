@@ -9,9 +9,17 @@ import { findBackup } from "../../scripts/upgrade/rolling-job.ts";
 import { restoreNotes, rollingNotes } from "../../scripts/upgrade/rolling-steps.ts";
 import type { Refusal } from "../installer.ts";
 import { findOverlays } from "../kubernetes/manifests/find-overlays.ts";
-import { applyCommand, type Decision, type ProcedureSession, toRefuse, toRun } from "./cluster.ts";
+import {
+  applyCommand,
+  type Decision,
+  describeCopyTime,
+  type ProcedureSession,
+  toRefuse,
+  toRun,
+} from "./cluster.ts";
 import { chooseOldVersion, refuseSecondCopy, settledCodes } from "./decisions.ts";
 import { withInstalledRoles } from "./installed-roles.ts";
+import type { Copy } from "./state.ts";
 import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
 
 /** Returns the upgrade that stops Milvus, and copies its data for a rollback. */
@@ -32,13 +40,24 @@ export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
   const secondCopy = refuseSecondCopy(state, cluster.copies, from);
   if (secondCopy) return toRefuse(secondCopy);
 
+  const earlierCopy = cluster.copies.find(({ version }) => version === state.lock?.from && version);
+  const hasBegun = earlierCopy?.state === "ready";
+  const otherUpgrade = hasBegun && refuseOtherUpgrade(cluster, earlierCopy, to);
+  if (otherUpgrade) return toRefuse(otherUpgrade);
+
   const program = await compileProgram(cluster);
   const before = withVersion(program, from);
   const context = { ...emitted, running: withInstalledRoles(emitted.running, from, state.roles) };
   const data = await reader.describeData(cluster.built.view);
   const external = externalStores(emitted.running);
   const manualTask =
-    external.length > 0 ? `copy the Milvus data in ${listed(external)}` : undefined;
+    external.length > 0 && !hasBegun ? `copy the Milvus data in ${listed(external)}` : undefined;
+  const copying = [
+    "check the free disk space and the new images, estimate the downtime, and count the rows",
+    "stop Milvus, and copy its data",
+    ...(manualTask ? [`wait while you ${manualTask}`] : []),
+  ];
+  const unlessCurrent = earlierCopy?.state === "copied" ? "if Milvus has run since the copy, " : "";
   const wayBack = [
     `To roll back to Milvus ${from}, revert the cluster file and run \`${applyCommand(cluster, "--rollback")}\`.`,
   ];
@@ -49,14 +68,14 @@ export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
     question: `Upgrade ${installer.subject}?`,
     notes: [
       ...(before ? changeNotes(before, program.current, emitted.platform) : []),
-      `The rollback copy needs ${emitted.platform.upgrade.needs}. The data is currently in ${data}.`,
+      hasBegun
+        ? `No new copy will be made. The rollback copy has the data from ${describeCopyTime(cluster, earlierCopy)}.`
+        : `The rollback copy needs ${emitted.platform.upgrade.needs}. The data is currently in ${data}.`,
       `If the upgrade fails, milvusc won't revert it automatically. To go back, set \`milvus ${from}\` again and ` +
         `run \`${applyCommand(cluster, "--rollback")}\`, which restores the rollback copy.`,
     ],
     steps: [
-      "check the free disk space and the new images, estimate the downtime, and count the rows",
-      "stop Milvus, and copy its data",
-      ...(manualTask ? [`wait while you ${manualTask}`] : []),
+      ...(hasBegun ? [] : copying.map((step) => unlessCurrent + step)),
       `write the generated files, start Milvus ${to}, and count the rows again`,
     ],
     manualTask,
@@ -70,6 +89,26 @@ export async function decideCopy(cluster: ProcedureSession): Promise<Decision> {
     wayBack,
     afterLoss: wayBack,
   });
+}
+
+/** Milvus may have served since the copy of an unfinished upgrade, so that copy protects no other upgrade. */
+function refuseOtherUpgrade(
+  cluster: ProcedureSession,
+  { version: from, startedVersion }: Copy,
+  to: string,
+): Refusal | undefined {
+  const begun =
+    startedVersion ??
+    cluster.state.roles.find(({ version }) => version && version !== from)?.version;
+  if (begun === undefined || begun === to) return undefined;
+  return {
+    code: "unfinished-upgrade",
+    reason: `the upgrade from Milvus ${from} to ${begun} is unfinished, and the cluster file now specifies ${to}`,
+    remedy: [
+      `To finish it, set \`milvus ${begun}\` and run this command again. You can then upgrade to ${to} with a new copy.`,
+      `To go back instead, set \`milvus ${from}\` and run \`${applyCommand(cluster, "--rollback")}\`.`,
+    ],
+  };
 }
 
 /** Returns the upgrade that replaces the roles one by one while Milvus runs. */
@@ -113,7 +152,7 @@ export async function decideRolling(cluster: ProcedureSession): Promise<Decision
     ],
     steps: [
       "check that the new image can be pulled, and count the rows",
-      manualTask ? `wait while you ${manualTask}` : "make a backup",
+      ...(hasBegun ? [] : [manualTask ? `wait while you ${manualTask}` : "make a backup"]),
       `write the generated files, upgrade the roles to Milvus ${to} one at a time, and count the rows again`,
     ],
     manualTask,

@@ -3,6 +3,7 @@
 import { findComponents } from "../../cluster/kubernetes/components.ts";
 import type { ListedNamespace } from "../../cluster/kubernetes/listing.ts";
 import { readPodSecrets } from "../../cluster/kubernetes/secrets.ts";
+import { procedureInLock } from "../../cluster/procedures.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import type { ReadableCluster } from "./status.ts";
 
@@ -16,6 +17,11 @@ export function inspectNamespace({ namespace, view, listing }: ListedNamespace):
     tools,
     records: new NamespaceRecords(namespace),
     readComponents,
+    async readProcedure() {
+      const lock = `configmap/milvusc-lock-${namespace.instance}`;
+      const { objects } = await namespace.tryList(lock, "--ignore-not-found");
+      return objects[0] && procedureInLock(objects[0]);
+    },
     async readPodSecrets(names) {
       const pods = (await listing).filter(
         ({ kind, metadata }) => kind === "Pod" && names.includes(metadata.name),

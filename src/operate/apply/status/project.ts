@@ -5,7 +5,9 @@ import { findProjectComponents } from "../../cluster/docker/components.ts";
 import { isMilvus } from "../../cluster/docker/containers.ts";
 import { labelOf } from "../../cluster/docker/objects.ts";
 import { type Project, readLocation } from "../../cluster/docker/project.ts";
+import { procedureInMarkers } from "../../cluster/procedures.ts";
 import { Failure } from "../../cluster/tools.ts";
+import { findUnfinishedRename } from "../compose/checkouts.ts";
 import type { Refusal } from "../installer.ts";
 import { mayTakeOver } from "../record/allows.ts";
 import { ProjectRecords } from "../record/docker.ts";
@@ -45,6 +47,14 @@ export async function inspectProject(
     tools: project.engine.tools,
     records: new ProjectRecords(project, host),
     readComponents: async () => findProjectComponents(project, containers),
+    async readProcedure() {
+      const markers = await project.engine.containers("milvusc.unfinished");
+      // The markers of a rename stay with the old project.
+      return procedureInMarkers(
+        markers,
+        findUnfinishedRename(project, markers)?.project ?? project.name,
+      );
+    },
   };
 }
 

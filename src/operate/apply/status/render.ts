@@ -6,6 +6,8 @@ import { counted, listed } from "../../../base/text/lists.ts";
 import { adviseCommand, type Selection } from "../../cluster/advice.ts";
 import type { Component, Problem } from "../../cluster/components.ts";
 import { describeFault, isCrash, shorten } from "../../cluster/condition.ts";
+import { nameProcedure } from "../../cluster/procedures.ts";
+import { adviseOnUnfinished } from "../locks.ts";
 import type { SavedRevision } from "../record/format.ts";
 import { describeRevision } from "../record/revision.ts";
 import type { State, Status } from "./status.ts";
@@ -30,7 +32,9 @@ export function renderStatus(status: Status, selection: Selection, style: Pretty
     alignColumns(listComponentRows(status)),
     listProblemLines(status).map(oneLine),
     alignColumns(listFacts(status)),
-    [...advise(status, command), ...adviseOnRevert(status, command)],
+    status.procedure
+      ? adviseOnUnfinished(status.procedure).map(oneLine)
+      : [...advise(status, command), ...adviseOnRevert(status, command)],
   ];
   return `${paragraphs
     .filter((lines) => lines.length > 0)
@@ -38,7 +42,8 @@ export function renderStatus(status: Status, selection: Selection, style: Pretty
     .join("\n\n")}\n`;
 }
 
-function describeData({ data }: Status): string {
+function describeData({ data, procedure }: Status): string {
+  if (procedure) return `, and its ${oneLine(nameProcedure(procedure))} is unfinished`;
   if (data?.state === "kept") return ", and its data is kept";
   return data?.state === "incomplete" ? ", and some or all of its data is missing" : "";
 }
@@ -179,6 +184,7 @@ export function renderJsonStatus(status: Status): string {
 
 function toStatusJson(status: Status) {
   const { cluster, target, subject, state, missing, address, otherFolder, lastApply } = status;
+  const { procedure } = status;
   const components = status.components.map((component) => {
     const { name, state, ready, replicas, versions, restarts } = component;
     const problems = selectProblems(component, status).map((problem) => ({
@@ -195,6 +201,13 @@ function toStatusJson(status: Status) {
     components,
     missing,
     data: status.data ?? null,
+    operation: procedure
+      ? {
+          name: nameProcedure(procedure),
+          step: procedure.step ?? null,
+          finish: procedure.finish ?? null,
+        }
+      : null,
     address: address ?? null,
     startedFrom: otherFolder,
     lastApply: lastApply

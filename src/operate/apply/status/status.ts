@@ -4,6 +4,7 @@ import type { ClusterView } from "../../../review/changes/pair.ts";
 import { type Component, listComponents, type Running } from "../../cluster/components.ts";
 import { startSeconds } from "../../cluster/condition.ts";
 import type { PodSecrets } from "../../cluster/kubernetes/secrets.ts";
+import type { Procedure } from "../../cluster/observations/observations.ts";
 import { isStore } from "../../cluster/system.ts";
 import type { Installer } from "../installer.ts";
 import type { DataRecord, Revision, SavedRevision } from "../record/format.ts";
@@ -16,6 +17,8 @@ export interface ReadableCluster extends Pick<Installer, "subject" | "tools" | "
   readonly view: ClusterView;
   /** Reads the containers, with as few calls as possible. */
   readComponents(): Promise<Running>;
+  /** Reads the job that has the cluster's lock. */
+  readProcedure(): Promise<Procedure | undefined>;
   /** On Kubernetes, reads the secrets of these pods that aren't in their own variables. */
   readPodSecrets?(names: readonly string[]): Promise<PodSecrets>;
 }
@@ -33,6 +36,8 @@ export interface Status {
   readonly missing: readonly string[];
   /** Only of a stopped cluster. */
   readonly data: Data | undefined;
+  /** An upgrade, a migration or a restore that has begun to change the cluster, and hasn't finished. */
+  readonly procedure: Procedure | undefined;
   readonly address: string | undefined;
   readonly otherFolder: string | undefined;
   readonly lastApply: (Revision & { readonly isFinished: boolean }) | undefined;
@@ -50,7 +55,12 @@ export interface Data {
 
 /** Returns the state of the cluster, and changes nothing. */
 export async function readStatus(cluster: ReadableCluster): Promise<Status> {
-  const [running, saved] = await Promise.all([cluster.readComponents(), cluster.records.read()]);
+  const [running, saved, job] = await Promise.all([
+    cluster.readComponents(),
+    cluster.records.read(),
+    cluster.readProcedure(),
+  ]);
+  const procedure = job?.isUnfinished ? job : undefined;
   const deployed = countDeployed(cluster.view, saved);
   const components = listComponents(running, deployed).filter(
     ({ role, state }) => role !== "task" || state === "failing" || state === "stopped",
@@ -63,7 +73,7 @@ export async function readStatus(cluster: ReadableCluster): Promise<Status> {
   );
   const absent = isDown ? [] : listMissing(deployed, components);
   const { state, data } = isDown
-    ? await chooseIdleState(cluster, running, essential)
+    ? await chooseIdleState(cluster, running, essential, procedure)
     : { state: chooseActiveState(cluster.view, running, components, absent), data: undefined };
 
   const applied = state === "not-installed" ? undefined : saved?.applied;
@@ -75,6 +85,7 @@ export async function readStatus(cluster: ReadableCluster): Promise<Status> {
     components,
     missing: state === "starting" ? [] : absent,
     data,
+    procedure,
     address: running.address,
     otherFolder: running.otherFolder,
     lastApply: applied && { ...applied, isFinished: applied.time === saved?.succeeded?.time },
@@ -115,7 +126,11 @@ async function chooseIdleState(
   { view, records, tools }: ReadableCluster,
   running: Running,
   stopped: readonly Component[],
+  procedure: Procedure | undefined,
 ): Promise<{ readonly state: State; readonly data?: Data }> {
+  // A job erases and replaces disks, so finding them proves nothing.
+  if (procedure) return { state: "stopped", data: { state: "unknown", missing: [] } };
+
   const hasMilvus = stopped.some(({ role }) => role === "milvus");
   const [survey, requestedAt] = await Promise.all([
     records.survey(),

@@ -87,6 +87,11 @@ export class CopyVolume {
     this.state = undefined;
   }
 
+  /** A part of a copy is of no use, and may have filled the disk that the stores need. */
+  async deleteIfPartial(): Promise<void> {
+    if (this.state === undefined) await this.empty();
+  }
+
   /** Copies the stores. The copy only counts once `beforeCompletion` has passed. */
   async save(stores: readonly StoreData[], beforeCompletion: () => Promise<void>): Promise<void> {
     let listings = "";

@@ -285,7 +285,9 @@ class ComposeMove implements Job {
       await old.start(site);
       await lock.finish();
       folders.removeStagedFiles();
-      run.print("The migration was abandoned. Now revert your change to the cluster file.");
+      run.print(
+        "The migration was abandoned. If the cluster file still has your change, revert it.",
+      );
     };
     return [
       { name: "delete the unfinished copy", run: () => eraseCopies(site, copies) },
@@ -320,9 +322,10 @@ class ComposeMove implements Job {
 
 function missingOldFile(): Failure {
   return new Failure(
-    "the data hasn't been copied yet, and this checkout doesn't have the compose.yaml that the migration starts from",
+    "the data hasn't been copied yet, and this checkout lacks either the old compose.yaml or the changed cluster file",
     [
-      "Restore that file from compose.old.yaml or from Git.",
+      "If you've reverted the cluster file, make your change again.",
+      "If compose.yaml is missing or already new, restore it from compose.old.yaml or from Git.",
       "Or revert your change, run `milvusc build`, and make the change again.",
     ],
   );

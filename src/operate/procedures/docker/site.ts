@@ -27,7 +27,7 @@ export class Site {
   readonly helperImage: string;
   /** The project in which Milvus runs by now. A migration can rename it. */
   milvusProject: string;
-  /** What undoes the checks' changes, if the run ends before it has changed the cluster. */
+  /** What cleans up after the checks or the current step, if the run ends before the next step. */
   readonly undo: (() => Promise<unknown> | undefined)[] = [];
   readonly #views: readonly View[];
   /** The command that Docker may still be carrying out. */

@@ -85,6 +85,7 @@ export class ComposeUpgrade implements Job {
     };
     const save = async (step: string): Promise<void> => {
       await site.enter(step);
+      site.undo.push(() => copy.deleteIfPartial());
       await copy.save(this.#stores, async () => {
         await this.#askForExternal("Copy the Milvus data in");
         await site.requireStopped();
@@ -201,6 +202,7 @@ export class ComposeUpgrade implements Job {
 
     const start = async (): Promise<void> => {
       if (this.#run.script !== undefined) await this.#requireOldVersion();
+      await this.#copy.deleteIfPartial();
       await this.#startOldVersion();
     };
     return [{ name: `start Milvus ${this.#task.from}`, run: start }];

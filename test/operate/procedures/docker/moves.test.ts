@@ -425,7 +425,7 @@ test("going back is a move that keeps the newer rows, and deletes the old copy o
 
 test("a renamed cluster moves to its new folder, and other clusters and targets keep their files", async () => {
   const cluster = (name, port) =>
-    `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client ${port} >\n`;
+    `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client 127.0.0.1:${port} >\n`;
   const build = "build cluster.mvs --target compose --target helm --out .";
   const server = new Server(cluster("a", 19530) + cluster("other", 19531));
   await server.milvusc(build);
@@ -452,7 +452,7 @@ test("a renamed cluster moves to its new folder, and other clusters and targets 
 
 test("a script notices an edit in a file that moves to another folder, but not other line endings", async () => {
   const cluster = (name, port) =>
-    `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client ${port} >\n`;
+    `cluster ${name} standalone < milvus 2.5.27; storage rocksmq; expose client 127.0.0.1:${port} >\n`;
   const build = "build cluster.mvs --target compose --out .";
   const server = new Server(cluster("a", 19530) + cluster("other", 19531));
   await server.milvusc(build);
@@ -549,4 +549,29 @@ test("the stored checksums are those of `cksum`, with which 0.19 has made them",
   expect(["", "123456789", "ä\n".repeat(200)].map(cksum)).toEqual([
     4294967295, 930766865, 2520605975,
   ]);
+});
+
+describe.each([
+  ["another folder", simple],
+  ["another name", renamed],
+])("a killed migration to %s", (_, start) => {
+  test.each([
+    ["still changed", () => undefined],
+    ["reverted", (server) => server.edit(plain)],
+  ])("is abandoned as each command advises, if the cluster file is %s", async (_, between) => {
+    const server = start.copy();
+    await server.runWith("milvusc apply --move", whileCopying, "killed");
+    between(server);
+
+    expect(await server.fail("milvusc apply")).toContain("run `milvusc apply --rollback`");
+    expect((await server.status()).output).toMatch(
+      /migration is unfinished.*`milvusc apply --rollback`/s,
+    );
+    await server.succeed("milvusc apply --rollback");
+    expect([server.isRunning, server.markers, server.docker.read("a_etcd")]).toEqual([
+      true,
+      [],
+      "55",
+    ]);
+  });
 });

@@ -1,8 +1,9 @@
 /** Upgrades and rollbacks on Compose, with upgrade.sh and with `apply`. interruptions.test.ts has faults at any call. */
-import { rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { linesWith, messagesOf } from "../../../support/printed.ts";
 import {
+  atStart,
   beforeUpgrade,
   damagingCopy,
   inFolder,
@@ -360,4 +361,62 @@ test("a copy is deleted only while a query node runs", async () => {
     exits.push((await server.run("milvusc apply --delete-copy")).exit);
   }
   expect(exits, server.log).toEqual([1, 0]);
+});
+
+describe("an unfinished upgrade", () => {
+  const upgrade = "milvusc apply --upgrade copy";
+
+  async function interrupt(pattern, fault) {
+    const server = fresh.copy();
+    server.edit(newer);
+    await server.runWith(upgrade, pattern, fault);
+    return server;
+  }
+
+  test.each([
+    ["its Milvus serves", (server) => server.up()],
+    ["its containers are gone", (server) => [server.up(), server.compose("down")]],
+  ])("lends its copy to no other upgrade, if %s", async (_, byHand) => {
+    const server = await interrupt(atStart, "killed");
+    byHand(server);
+    server.edit(program("", "", { version: "2.6.28" }));
+    expect(await server.fail(upgrade)).toContain("set `milvus 2.6.27` and run this command again");
+
+    server.edit(newer);
+    const said = await server.succeed(upgrade);
+    expect(said).toContain("No new copy will be made");
+    expect(said).not.toContain("copy its data");
+
+    const rows = rowsOf(server);
+    server.edit(program("", "", { version: "2.6.28" }));
+    await server.succeed(upgrade);
+    expect(server.docker.read("a-2.6.27", "complete/etcd/rows")).toBe(rows);
+  });
+
+  test.each([
+    ["refused", []],
+    ["killed", ["milvusc apply --rollback"]],
+  ])("frees the space of a copy that was %s halfway", async (fault, next) => {
+    const server = await interrupt(/^docker run .*TO=\/partial\/minio/s, fault);
+    server.edit(plain);
+    await server.succeed(...next);
+    expect(readdirSync(server.docker.pathOf("a-2.5.27"))).toEqual([]);
+  });
+
+  test("`status` names a rollback, and doesn't call the erased data kept", async () => {
+    const server = upgraded.copy();
+    server.edit(plain);
+    await server.runWith("milvusc apply --rollback", whileCopying, "killed");
+
+    expect(JSON.parse((await server.status(["--format", "json"])).output)).toMatchObject({
+      data: { state: "unknown" },
+      operation: {
+        name: "rollback of the upgrade from 2.5.27",
+        finish: "milvusc apply --rollback",
+      },
+    });
+    expect((await server.status()).output).toMatch(
+      /run `milvusc apply --rollback` to finish it\.\n$/,
+    );
+  });
 });

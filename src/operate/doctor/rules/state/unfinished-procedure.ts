@@ -1,5 +1,6 @@
 import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
 import type { Procedure } from "../../../cluster/observations/observations.ts";
+import { adviseWayBack, nameProcedure } from "../../../cluster/procedures.ts";
 import {
   isServing,
   isStore,
@@ -54,7 +55,7 @@ export const unfinishedProcedure = defineSystemRule({
     const isCommand = /^sh(?: (?:[\w./][\w./-]*|--replace|'[^'\n-][^'\n]*'))+$/.test(finish);
     report(hasRun ? "running" : "unfinished", {
       at: undefined,
-      params: { job: job.replace(/^move\b/, "migration") },
+      params: { job: nameProcedure(procedure) },
       severity: isDown ? "error" : "warning",
       seen: [
         trace,
@@ -64,7 +65,7 @@ export const unfinishedProcedure = defineSystemRule({
       why: isDown
         ? undefined
         : "The operation's lock can prevent backups and other scripts from running.",
-      help: helpFor(procedure, isCommand),
+      help: [helpFor(procedure, isCommand), ...adviseWayBack(procedure)].join(" "),
       commands: isCommand ? [plainStep(finish)] : [],
     });
   },
