@@ -1,4 +1,4 @@
-/** `milvusc stop`: stops a cluster and keeps its data. It runs the same steps as `destroy`. */
+/** `milvusc stop`: stops a cluster and keeps its data. */
 import { createMachine } from "../../base/host/machine.ts";
 import type { Command } from "../command.ts";
 import { destroy } from "./destroy.ts";
@@ -8,14 +8,14 @@ export const stop: Command = {
   name: "stop",
   summary: "stop a cluster, and keep its data",
   about: [
-    "Stops the cluster by removing its containers or its Kubernetes workloads and Services, after you confirm. " +
+    "Stops the cluster's containers, or removes its Kubernetes workloads and Services, after you confirm. " +
       "Volumes, PVCs, Secrets, backups and the namespace are kept, so `milvusc apply` starts the cluster again " +
       "with all its data.",
     "Even with --yes, it refuses to stop a locked cluster, or one whose data would be deleted with its containers.",
   ],
   examples: {
     "stop the cluster in this folder": "milvusc stop",
-    "see what would be removed, and what is kept": "milvusc stop --dry-run",
+    "see what would be stopped, and what is kept": "milvusc stop --dry-run",
     "stop a cluster from a scheduled job": "milvusc stop --cluster staging --yes",
   },
   run: async (call) => {

@@ -54,9 +54,11 @@ export interface Findings {
 export interface Destruction extends Findings {
   /** What the steps remove, such as `Deployment proxy`. */
   readonly removed: readonly string[];
+  /** The containers that the steps stop and keep. */
+  readonly stopped?: readonly string[];
   /** What stays, and why, such as `PersistentVolumeClaim data-etcd-0: holds data`. */
   readonly kept: readonly string[];
-  /** After the last step, the containers are gone. */
+  /** After the last step, nothing runs. */
   readonly steps: readonly Step[];
   readonly data: OwnData;
   /** The steps with which the user can delete the data. They are only printed. */

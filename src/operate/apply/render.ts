@@ -44,9 +44,10 @@ export function listSections(plan: Plan, folder: string): readonly Section[] {
 
 /** Returns the plan of `destroy` as text. */
 export function renderDestruction(destruction: Destruction, style: PrettyStyle): string {
-  const { warnings, removed, kept, unchecked } = destruction;
+  const { warnings, removed, stopped = [], kept, unchecked } = destruction;
   const sections: readonly Section[] = [
     ["Will be removed:", removed.map((object) => signed(style, "-", object))],
+    ["Will be stopped:", stopped.map(oneLine)],
     ["Will be kept:", kept.map(oneLine)],
     ["Not checked:", unchecked.map(renderNotice).map(oneLine)],
     ["Steps:", listSteps(destruction)],

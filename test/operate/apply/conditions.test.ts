@@ -234,7 +234,7 @@ describe("on Compose", () => {
 
   test("the data is only called kept while the volumes of all stores exist", async () => {
     const world = await install("compose", "storage etcd, minio");
-    await world.stop();
+    await world.destroy(["--yes"]);
     expect((await world.status()).output).toContain("its data is kept");
 
     const name = [...world.docker.volumes.keys()].find((volume) => volume.includes("etcd"));

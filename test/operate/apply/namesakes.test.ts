@@ -69,8 +69,9 @@ test.each([
   ["worktree/prod", "shop/prod", true],
   // There, the program has moved.
   ["fork/staging", "shop/prod", true],
-  ["other", "plain", true],
-  ["other", "shop", true],
+  ["other", "plain", false],
+  ["other", "shop", false],
+  ["other", "renamed", true],
 ])("with a written project, %s after %s: %s", (name, first, mayTakeOver) => {
   expect(open(name, written).findNamesake([], open(first).describe([])) === undefined).toBe(
     mayTakeOver,
@@ -118,4 +119,14 @@ test.each([
   };
   const recorded = openAfter(first).describe([]);
   expect(openAfter(second).findNamesake([], recorded) === undefined).toBe(mayTakeOver);
+});
+
+test.each([
+  ["fork", "shop", true],
+  ["worktree/prod", "shop/prod", true],
+  ["worktree/staging", "shop/prod", false],
+  ["wiki", "shop", false],
+  ["other", "renamed", false],
+])("%s is a clone of %s, and may have changed its project: %s", (name, first, isClone) => {
+  expect(open(name).isCloneOf(open(first).describe([]))).toBe(isClone);
 });

@@ -59,8 +59,25 @@ describe.each(targets)("on %s", (target) => {
   });
 });
 
-test.each(["compose", "k8s"])("stop runs the steps of destroy on %s", async (target) => {
-  const world = await install(target);
+test("stop keeps the containers on Compose, so that a prune spares their volumes", async () => {
+  const world = await install("compose");
+  const listIds = () => world.docker.containers.map(({ Id }) => Id);
+  const ids = listIds();
+
+  expect((await world.stop()).exit).toBe(0);
+  expect(await readStatus(world)).toMatchObject({ state: "stopped", data: { state: "kept" } });
+  expect(listIds()).toEqual(ids);
+  expect((await world.stop()).output).toContain("there is nothing to stop");
+
+  expect((await world.apply()).exit).toBe(0);
+  expect((await readStatus(world)).state).toBe("running");
+});
+
+test.each([
+  ["compose", { block: "restart always" }],
+  ["k8s", {}],
+])("stop runs the steps of destroy on %s with %j", async (target, options) => {
+  const world = await install(target, "", options);
   world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: "data-etcd-0" } });
   const { steps } = await world.copy().destroy(["--yes"]);
 
@@ -108,10 +125,10 @@ describe("the state on Compose", () => {
   });
 });
 
-test.each(onKubernetes)("on %s, status needs three calls", async (target) => {
+test.each(onKubernetes)("on %s, status needs four calls", async (target) => {
   const world = await install(target);
   await world.status();
-  expect(world.calls).toHaveLength(3);
+  expect(world.calls).toHaveLength(4);
 });
 
 test.each(onKubernetes)(
@@ -267,4 +284,17 @@ describe("logs", () => {
       errors: expect.stringContaining("failed"),
     });
   });
+});
+
+test.each(["k8s", "helm", "operator"])("status names an unfinished job on %s", async (target) => {
+  const world = await install(target);
+  const data = { job: "upgrade", unfinished: "2-6-26", finish: "milvusc apply --upgrade copy" };
+  world.kubernetes.put({ kind: "ConfigMap", metadata: { name: "milvusc-lock-shop" }, data });
+
+  expect((await readStatus(world)).operation).toEqual({
+    name: "upgrade",
+    step: null,
+    finish: data.finish,
+  });
+  expect((await world.status()).output).toMatch(/--upgrade copy` to finish it.\n.*--rollback`.\n$/);
 });

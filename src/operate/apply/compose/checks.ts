@@ -7,7 +7,7 @@ import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { formatBytes } from "../../../ir/quantity.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Workload } from "../../../view/view.ts";
-import { isPodman, isSnap, runsOn } from "../../cluster/docker/info.ts";
+import { isPodman, isSnap, runsOn, sharesFiles } from "../../cluster/docker/info.ts";
 import { forbidsNewPrivileges, isNoNewPrivileges } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,
@@ -304,10 +304,7 @@ export function findRemoteMounts(
   { info, engine, paths, built }: Project,
   services: readonly Workload[],
 ): readonly string[] {
-  const sharesFiles =
-    runsOn(info, engine.tools.environment.machine.name) ||
-    info.OperatingSystem === "Docker Desktop";
-  if (sharesFiles) return [];
+  if (sharesFiles(info, engine.tools.environment.machine.name)) return [];
 
   const written = readServices(built.view.root.value);
   const secrets = Object.values(fieldsOf(fieldsOf(built.view.root.value).secrets)).map(

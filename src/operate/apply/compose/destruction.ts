@@ -1,4 +1,4 @@
-/** Plans `destroy` on Docker and Podman: our containers and networks go, and all data stays. */
+/** Plans `stop` and `destroy` on Docker and Podman. All data stays. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
@@ -11,20 +11,21 @@ import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.t
 import {
   type EngineContainer,
   type Inventory,
+  isActive,
   listServices,
   nameServices,
   type Project,
   takeInventory,
 } from "../../cluster/docker/project.ts";
 import { absolutePath } from "../../cluster/docker/running-view.ts";
-import type { Destruction, OwnData, Refusal } from "../installer.ts";
+import type { Destruction, OwnData, Refusal, StopCommand } from "../installer.ts";
 import { commandStep } from "../steps/step.ts";
 import { describeTakeOver, refuseOtherProject } from "./checkouts.ts";
 import { findOrphans, readRunning } from "./comparison.ts";
 import { describeContainer, findServicesWithoutDisk, sortLeftovers } from "./leftovers.ts";
 import { sortLeftoverNetworks } from "./networks.ts";
 import { writeRunningFile } from "./running-file.ts";
-import { removeContainers, removeNetworks } from "./steps.ts";
+import { removeContainers, removeNetworks, stopContainers } from "./steps.ts";
 import { boundFolderOf } from "./volumes.ts";
 
 const notice = defineNotices({
@@ -35,8 +36,12 @@ const notice = defineNotices({
   },
 });
 
-/** Returns what `destroy` removes, and what it leaves. */
-export async function planDestruction(project: Project, recorded: OwnData): Promise<Destruction> {
+/** Returns what the command stops or removes, and what it leaves. */
+export async function planDestruction(
+  project: Project,
+  recorded: OwnData,
+  command?: StopCommand,
+): Promise<Destruction> {
   const { name, whole, emitted, engine, built } = project;
   const [inventory, volumeNames] = await Promise.all([
     takeInventory(project),
@@ -67,6 +72,27 @@ export async function planDestruction(project: Project, recorded: OwnData): Prom
     waitsFor?.some(({ workload }) => nameServices(ours).includes(workload)),
   );
   const ofProject = refuseOtherProject(project, inventory);
+
+  // `docker volume prune` spares the volumes of a stopped container. But a reboot would start one with `always`.
+  const startsAtBoot = ours.some(({ restartPolicy }) => restartPolicy === "always");
+  const keepsContainers = command === "stop" && !startsAtBoot;
+  const active = ours.filter(isActive);
+  const action = keepsContainers
+    ? {
+        removed: [],
+        stopped: active.map(describeContainer),
+        steps: stopContainers(project, active, "final"),
+      }
+    : {
+        removed: [
+          ...ours.map(describeContainer),
+          ...networks.removed.map((network) => `Network ${network.name}`),
+        ],
+        steps: [
+          ...removeContainers(project, ours, "final"),
+          ...removeNetworks(project, networks.removed),
+        ],
+      };
   return {
     refusals: [...ofProject, ...refuseDataLoss(running, ours)],
     warnings: [
@@ -74,19 +100,12 @@ export async function planDestruction(project: Project, recorded: OwnData): Prom
       ...dependents.map((service) => notice("dependent-service", { service: service.name })),
     ],
     unchecked: [],
-    removed: [
-      ...ours.map(describeContainer),
-      ...networks.removed.map((network) => `Network ${network.name}`),
-    ],
+    ...action,
     kept: [
       ...volumes.map((volume) => `Volume ${volume}: contains data`),
       ...folders.map((folder) => `Folder ${folder}: contains data`),
       ...sortLeftovers(doubtful, { prunes: true, mode: undefined, withoutDisk: [] }).kept,
       ...networks.kept,
-    ],
-    steps: [
-      ...removeContainers(project, ours, "final"),
-      ...removeNetworks(project, networks.removed),
     ],
     data: { volumes, folders },
     dataDeletions: [

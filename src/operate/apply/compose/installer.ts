@@ -15,7 +15,7 @@ import {
   takeInventory,
 } from "../../cluster/docker/project.ts";
 import { createLogHider } from "../../doctor/redact.ts";
-import type { OwnData } from "../installer.ts";
+import type { OwnData, StopCommand } from "../installer.ts";
 import {
   type Destruction,
   type Findings,
@@ -154,8 +154,8 @@ export class Compose implements Installer {
     return this.#watch.assess(containers, engine.tools.environment.machine.now());
   }
 
-  readDestruction(recorded: OwnData = {}): Promise<Destruction> {
-    return planDestruction(this.#project, recorded);
+  readDestruction(recorded: OwnData = {}, command?: StopCommand): Promise<Destruction> {
+    return planDestruction(this.#project, recorded, command);
   }
 
   #createWatch(earlier: readonly EngineContainer[]): Watch {

@@ -73,7 +73,7 @@ async function remove(
   command: StopCommand,
 ): Promise<Destruction["dataDeletions"]> {
   const plan = await readDestruction(session, command);
-  requireSamePlan([shown.removed, shown.refusals], [plan.removed, plan.refusals]);
+  requireSamePlan([listAffected(shown), shown.refusals], [listAffected(plan), plan.refusals]);
 
   const { roles } = await (await openReader(session)).readState();
   await recordInstalled(
@@ -86,15 +86,19 @@ async function remove(
   const run = createRun(session);
   for (const step of plan.steps) await run.runStep({ ...step, isFinal: true });
 
-  const { removed: remaining } = await session.installer.readDestruction({}, command);
+  const remaining = listAffected(await session.installer.readDestruction({}, command));
   if (remaining.length > 0)
-    throw new Failure("some parts of the cluster weren't removed", [
-      ...remaining,
-      `Run \`milvusc ${command}\` again.`,
-    ]);
+    throw new Failure(
+      `some parts of the cluster weren't ${command === "stop" ? "stopped" : "removed"}`,
+      [...remaining, `Run \`milvusc ${command}\` again.`],
+    );
   await requireNoOrphans(session);
   await endRevision(session, "succeeded");
   return dataDeletions;
+}
+
+function listAffected({ removed, stopped = [] }: Destruction): readonly string[] {
+  return [...removed, ...stopped];
 }
 
 /** The steps only remove workloads, so a pod that has lost its own would go on running, perhaps without its stores. */

@@ -11,7 +11,7 @@ import { identify } from "../../../view/cluster/commands.ts";
 import { known } from "../../../view/value.ts";
 import { printCommand } from "../../cluster/advice.ts";
 import { containerOf, isMilvus } from "../../cluster/docker/containers.ts";
-import { runsOn } from "../../cluster/docker/info.ts";
+import { sharesFiles } from "../../cluster/docker/info.ts";
 import { type Checkouts, checkoutsOf } from "../../cluster/docker/namesakes.ts";
 import { isOneOff, projectLabel, type Volume } from "../../cluster/docker/objects.ts";
 import type { Project } from "../../cluster/docker/project.ts";
@@ -106,7 +106,7 @@ export class ProjectRecords implements Records {
       },
       resolveFolder: (path) => resolveFolder(this.#project, path),
       checkout: {
-        isLocal: sharesFiles(this.#project),
+        isLocal: seesOurFolders(this.#project),
         describe: () => this.#checkouts.describe(containers),
         refuseNamesake: (hasData) => {
           const namesake = this.#checkouts.findNamesake(
@@ -260,7 +260,7 @@ export class ProjectRecords implements Records {
   /** A store may keep other users from listing its folder. */
   #hasFiles(path: string): boolean | undefined {
     const { machine } = this.#project.engine.tools.environment;
-    if (!sharesFiles(this.#project) || path.startsWith("~")) return undefined;
+    if (!seesOurFolders(this.#project) || path.startsWith("~")) return undefined;
     return machine.statusOf(path) !== null && machine.hasFiles(path) !== false;
   }
 
@@ -305,7 +305,7 @@ export function resolveFolder(project: Project, written: string): string {
   const { engine, paths, files } = project;
   const { machine } = engine.tools.environment;
   const path = absolutePath(withSlashes(written), files.folder);
-  if (!sharesFiles(project) || !paths.isAbsolute(path)) return path;
+  if (!seesOurFolders(project) || !paths.isAbsolute(path)) return path;
 
   let existing = path;
   while (!machine.statusOf(existing) && paths.dirname(existing) !== existing)
@@ -324,9 +324,8 @@ function withSlashes(path: string): string {
   return /^[A-Za-z]:/.test(path) ? path.replaceAll("\\", "/") : path;
 }
 
-function sharesFiles({ info, engine }: Project): boolean {
-  const { machine } = engine.tools.environment;
-  return runsOn(info, machine.name) || info.OperatingSystem === "Docker Desktop";
+function seesOurFolders({ info, engine }: Project): boolean {
+  return sharesFiles(info, engine.tools.environment.machine.name);
 }
 
 function readNumber({ Name }: Volume): number {

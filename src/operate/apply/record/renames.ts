@@ -110,7 +110,7 @@ function isConfirmed(project: Project): boolean {
   return isNamedByFolder(project) && isNamedByVariable(project);
 }
 
-/** An including file without `name:` gets another project with each name of its folder. */
+/** A clone may have another `project`, and an including file without `name:` gets one from each name of its folder. */
 function isFormerProject(
   { checkout, cluster }: DataRecord,
   project: Project,
@@ -119,7 +119,8 @@ function isFormerProject(
   if (checkout?.file === checkouts.file) return true;
 
   const { includer, cluster: name } = project.built.view;
-  if (checkout?.file === undefined || includer === undefined || cluster.name !== name) return false;
+  if (checkout?.file === undefined || cluster.name !== name) return false;
+  if (includer === undefined) return checkouts.isCloneOf({ ...checkout, cluster: name });
 
   const wasNamedByFolder = checkout.file
     .split(/[\\/]/)
@@ -136,15 +137,16 @@ function isFormerProject(
 export function refuseOtherName(project: Project, former: string, mayBeNew = false): Refusal {
   const { name, built } = project;
   const starter = built.view.includer ?? "the cluster file";
-  const ofNewCheckout =
-    "If this is a new checkout that should start with no data, " +
-    `set COMPOSE_PROJECT_NAME to ${name}.`;
+  const confirmation = isNamedByFolder(project)
+    ? `set COMPOSE_PROJECT_NAME to ${name}`
+    : 'add `allow data-left-behind "REASON"` to the cluster file';
+  const ofNewCheckout = `If this is a new checkout that should start with no data, ${confirmation}.`;
   return {
     code: "other-project",
     reason: `the data is in Compose project "${former}", but ${starter} would start project "${name}" without it`,
     remedy: [
       ...adviseOnName(project, former),
-      ...(mayBeNew && isNamedByFolder(project) ? [ofNewCheckout] : []),
+      ...(mayBeNew && (isNamedByFolder(project) || !built.view.includer) ? [ofNewCheckout] : []),
     ],
   };
 }

@@ -66,3 +66,10 @@ export function isSnap(info: Info): boolean {
 export function runsOn(info: Info, machineName: string): boolean {
   return (info.Name ?? info.host?.hostname) === machineName;
 }
+
+/** Returns whether the engine sees this machine's folders under the same paths. */
+export function sharesFiles(info: Info, machineName: string): boolean {
+  return (
+    runsOn(info, machineName) || /^(?:Docker Desktop|OrbStack)\b/.test(info.OperatingSystem ?? "")
+  );
+}

@@ -108,10 +108,7 @@ export class Checkouts {
     // Before its first commit, a repository has only its path, which a rename changes.
     const hasMoved = this.isGone(program ? host.paths.join(folder, program) : folder);
     if (ours.length === 0 || theirs.length === 0 || (theirs.length === 1 && hasMoved)) {
-      const isOurs =
-        this.hasWrittenProject ||
-        hasMoved ||
-        (program === undefined && this.#isWithin(folder, this.folder));
+      const isOurs = hasMoved || (program === undefined && this.#isWithin(folder, this.folder));
       return isOurs ? undefined : `a cluster file in ${folder}`;
     }
     if (!theirs.some((mark) => ours.includes(mark)))
@@ -123,6 +120,12 @@ export class Checkouts {
       ...owner,
       folder: host.paths.join(ourTop, host.paths.relative(theirTop, folder)),
     });
+  }
+
+  /** Returns whether the owner is another checkout of our cluster file. */
+  isCloneOf(owner: Owner): boolean {
+    const ours = readMarks(this.#host, this.folder, searchedCommits);
+    return owner.marks.some((mark) => ours.includes(mark)) && this.nameIfOther(owner) === undefined;
   }
 
   /** Returns whether a folder exists, and is none of those from which this checkout starts the cluster. */
