@@ -9,6 +9,7 @@ import type { Host } from "../../src/base/host/host.ts";
 import { createNodeHost } from "../../src/base/host/node.ts";
 import { EditorFiles } from "../../src/cli/lsp/files.ts";
 import { run } from "../../src/cli/run.ts";
+import { sampleOf } from "../generator/runs.ts";
 import { linesWith } from "../support/printed.ts";
 
 // A row of the table runs its command up to 30 times.
@@ -202,7 +203,7 @@ test.each(table)("milvusc %s", async (line, files) => {
   expect(plain.text).not.toContain("error[invalid");
 
   const faults: string[] = [];
-  for (const place of places) {
+  for (const place of await sampleOf(places, 4, line.length)) {
     const secrets = Object.hasOwn(files, place)
       ? [undefined, `${marker}: ${marker}\n`]
       : [undefined];

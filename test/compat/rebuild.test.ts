@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
+import { sampleOf } from "../generator/runs.ts";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 import { firstRelease, frozenFiles, lastRelease, programs } from "./releases.ts";
@@ -60,8 +61,10 @@ function undisturbedStores(program, stores) {
   return Object.fromEntries(Object.entries(stores).filter(([name]) => isUndisturbed(name)));
 }
 
-describe.each(programs)("$name of $release", ({ release, files }) => {
-  test.each(targets)("%s", async (target) => {
+describe.each(programs)("$name of $release", async (program) => {
+  const { release, files } = program;
+  const share = release === lastRelease ? 1 : 4;
+  test.each(await sampleOf(targets, share, programs.indexOf(program)))("%s", async (target) => {
     const host = createMemoryHost({ files });
     const build = ["build", "main.mvs", "--target", target, "--out", target];
     let ran = await milvuscOn(host, build);

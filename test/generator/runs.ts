@@ -26,10 +26,14 @@ export function runs(count: number, ...fixed: unknown[]) {
 }
 
 /** A share of the cases, drawn by the seed, in their order. */
-export async function drawFrom<Case>(cases: readonly Case[], share: number): Promise<Case[]> {
+export async function drawFrom<Case>(
+  cases: readonly Case[],
+  share: number,
+  turn = 0,
+): Promise<Case[]> {
   const length = Math.ceil(cases.length * share);
   const subsets = fc.subarray([...cases], { minLength: length, maxLength: length });
-  return (await fc.sample(subsets, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0];
+  return (await fc.sample(subsets, { seed: seed + turn, numRuns: 1, plugins: [fc.unbiased()] }))[0];
 }
 
 /** Deals all cases into `count` hands, in an order that the seed draws. */
@@ -39,7 +43,14 @@ export async function deal<Case>(cases: readonly Case[], count: number): Promise
   return Array.from({ length: count }, (_, hand) => order.filter((_, at) => at % count === hand));
 }
 
-/** For oracles, which start a program for each case: CI draws one case in `count`, and `npm run test:oracles` runs all. */
-export async function sampleOf<Case>(cases: readonly Case[], count: number): Promise<Case[]> {
-  return await drawFrom(cases, isSample ? 1 / count : 1);
+/**
+ * For sweeps whose cases are slow: CI draws one case in `count`, and `npm run test:all` and `npm run test:oracles` run all.
+ * Each `turn` draws other cases from the same list.
+ */
+export async function sampleOf<Case>(
+  cases: readonly Case[],
+  count: number,
+  turn = 0,
+): Promise<Case[]> {
+  return await drawFrom(cases, isSample ? 1 / count : 1, turn);
 }

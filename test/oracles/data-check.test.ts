@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { describe, expect } from "vitest";
-import { isSample } from "../generator/runs.ts";
+import { isSample, sampleOf } from "../generator/runs.ts";
 import { etcd, minio, options, test, until, withStores, wrapped } from "./data-check/cluster.ts";
 import { block, keysOfChannel, logKeys, logObjects } from "./data-check/woodpecker.ts";
 import {
@@ -89,28 +89,31 @@ function storeStates() {
   describe.for([
     ["compose", "2.6.27"],
     ["k8s", "2.4.24"],
-  ])("%s, Milvus %s", ([target, version]) => {
-    test.for(states)("%s", async ([, restored, expected], { cluster, other, expect }) => {
-      Object.assign(cluster, { target, program: `standalone < milvus ${version} >` });
-      cluster.write("var/lib/milvus/rdb_data/CURRENT", "");
-      const old = await cluster.used(41);
-      const foreign = await other.used(77);
-      await nextSecond();
-      const now = await cluster.used(42);
-      await cluster.restore(restored({ old, now, foreign }));
-      const before = await cluster.copy();
-      const said = await cluster.up();
-      // Kubernetes has no record of the last start.
-      const isStart = expected.source.startsWith("^starts");
-      expect(said).toMatch(isStart && target === "k8s" ? /^starts$/ : expected);
-      if (isStart) return;
-      expect(said).toMatch(
-        /No data was changed\..*bring back the right store.*restore a backup.*To take the stores.*To start empty/s,
-      );
-      expect(await cluster.copy()).toEqual(before);
-      await cluster.restore(now);
-      expect(await cluster.up()).toBe("starts");
-    });
+  ])("%s, Milvus %s", async ([target, version]) => {
+    test.for(await sampleOf(states, target === "compose" ? 1 : 4))(
+      "%s",
+      async ([, restored, expected], { cluster, other, expect }) => {
+        Object.assign(cluster, { target, program: `standalone < milvus ${version} >` });
+        cluster.write("var/lib/milvus/rdb_data/CURRENT", "");
+        const old = await cluster.used(41);
+        const foreign = await other.used(77);
+        await nextSecond();
+        const now = await cluster.used(42);
+        await cluster.restore(restored({ old, now, foreign }));
+        const before = await cluster.copy();
+        const said = await cluster.up();
+        // Kubernetes has no record of the last start.
+        const isStart = expected.source.startsWith("^starts");
+        expect(said).toMatch(isStart && target === "k8s" ? /^starts$/ : expected);
+        if (isStart) return;
+        expect(said).toMatch(
+          /No data was changed\..*bring back the right store.*restore a backup.*To take the stores.*To start empty/s,
+        );
+        expect(await cluster.copy()).toEqual(before);
+        await cluster.restore(now);
+        expect(await cluster.up()).toBe("starts");
+      },
+    );
   });
 
   test("a first start leaves no mark and no record, however far it came", async ({

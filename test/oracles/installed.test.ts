@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
+import { isSample } from "../generator/runs.ts";
 import { commandOrThrow } from "../support/command.ts";
 import { findCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
@@ -24,7 +25,8 @@ withOracle(
   "installed",
   () => found,
   (compose) => {
-    test.each(Object.keys(sources))(
+    // pre-commit.test.ts installs from Git too, which takes a whole build.
+    test.each(Object.keys(sources).slice(0, isSample ? 1 : undefined))(
       "installed from %s, the command builds files that Compose accepts, and checks and compares them",
       async (source) => {
         const cwd = mkdtempSync(join(oracleFolder(), "installed-"));

@@ -21,7 +21,7 @@ import { goodEdits, mistakes } from "./team-year.ts";
 const version = "4.7.0";
 const root = join(import.meta.dirname, "../..");
 const good = "cluster dev standalone <\n  milvus 2.6.26\n>\n";
-const bad = "cluster b standalone <\n  milvus: 2.6.26\n  expose client 19531\n>\n";
+const bad = "cluster b standalone <\n  milvus: 2.6.26\n  expose client 127.0.0.1:19531\n>\n";
 
 function findPreCommit(): Availability<string> {
   for (const tool of ["git", "npm"]) if (!isThere(tool)) return { reason: `${tool} is not there` };
@@ -300,7 +300,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     };
 
     /** Takes the edit from a laptop to a merged pull request, past the hooks that stop it. */
-    async function tryEachWay(old, now) {
+    async function tryEachWay(old, now, isShort) {
       await prepare("git switch --quiet --force-create edit origin/main");
       const text = readFileSync(join(folder, "cluster.mvs"), "utf8");
       expect(text).toMatch(old);
@@ -308,6 +308,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
 
       const commit = await shell("commit");
       if (!commit.isGood) await prepare("git commit --quiet --no-verify --message edit");
+      if (isShort) return [["commit", commit]];
 
       // The branch is pushed while another one is checked out, and its base has moved on.
       await prepare(`git switch --quiet --detach origin/main; echo note >>notes.md; git add notes.md
@@ -353,18 +354,23 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
       return Object.entries(ways);
     }
 
+    // All ways run the same commands. In CI, these edits take each way, and the others only meet the commit's hooks.
+    const onEachWay = ["staging", "a misspelt key", "another bucket"];
+    const isShort = (name) => isSample && !onEachWay.includes(name);
+
     for (const [name, old, now] of goodEdits) {
-      for (const [way, { isGood, text }] of await tryEachWay(old, now))
+      for (const [way, { isGood, text }] of await tryEachWay(old, now, isShort(name)))
         expect.soft(isGood, `${name}, ${way}\n${text}`).toBe(true);
 
-      await prepare(`git -C ../runner push --quiet origin HEAD:main; git fetch --quiet
+      const from = isShort(name) ? "." : "../runner";
+      await prepare(`git -C ${from} push --quiet --no-verify origin HEAD:main; git fetch --quiet
         git switch --quiet --detach origin/main; milvusc build; git status --short | wc -l | grep -qw 0`);
     }
 
     // Nobody can forget a build, and a colleague's clone has no output for the hooks to rely on.
     expect(await prepare(`git ls-files ${ignored}; rm -r ${ignored}`)).toBe("");
     for (const [name, old, now, report] of mistakes)
-      for (const [way, { isGood, text }] of await tryEachWay(old, now))
+      for (const [way, { isGood, text }] of await tryEachWay(old, now, isShort(name)))
         expect
           .soft([isGood, text], `${name}, ${way}`)
           .toEqual([false, expect.stringMatching(report)]);

@@ -25,6 +25,28 @@ const screens = [
   { name: "a phone", width: 390, height: 700 },
 ];
 
+/** Each word with the page of its first result. */
+const searches = [
+  ["rollback", "operate/upgrades"],
+  ["even-quorum", "rules/even-quorum"],
+  ["loadBalancerSourceRanges", "deploy/external-access"],
+  ["resource quota", "deploy/shared-clusters"],
+  ["PVC", "operate/disks"],
+  ["argocd", "deploy/gitops"],
+  ["backup", "operate/backups"],
+  ["backups", "operate/backups"],
+  ["kubernetes", "deploy/kubernetes"],
+  ["helm", "deploy/helm"],
+  ["back up", "operate/backups"],
+  ["restart", "operate/stopping"],
+  ["scale", "operate/scaling"],
+  ["increase memory", "operate/scaling"],
+  ["renew certificate", "configure/tls"],
+  ["unlock", "operate/teams"],
+  ["change port", "operate/connecting"],
+  ["exceeded-quota", "rules/exceeded-quota"],
+];
+
 withOracle("site", findBrowser, (command) => {
   const folder = oracleFolder("site");
   const fileOf = (path) =>
@@ -171,42 +193,27 @@ withOracle("site", findBrowser, (command) => {
       expect(storesIn(svg)).toEqual(storesIn(program));
     });
 
-    test.for([
-      ["rollback", "operate/upgrades"],
-      ["even-quorum", "rules/even-quorum"],
-      ["loadBalancerSourceRanges", "deploy/external-access"],
-      ["resource quota", "deploy/shared-clusters"],
-      ["PVC", "operate/disks"],
-      ["argocd", "deploy/gitops"],
-      ["backup", "operate/backups"],
-      ["backups", "operate/backups"],
-      ["kubernetes", "deploy/kubernetes"],
-      ["helm", "deploy/helm"],
-      ["back up", "operate/backups"],
-      ["restart", "operate/stopping"],
-      ["scale", "operate/scaling"],
-      ["increase memory", "operate/scaling"],
-      ["renew certificate", "configure/tls"],
-      ["unlock", "operate/teams"],
-      ["change port", "operate/connecting"],
-      ["exceeded-quota", "rules/exceeded-quota"],
-    ])(
-      "the first result for %s is %s",
-      { timeout: 120_000 },
-      async ([word, path], { onTestFinished }) => {
-        const page = await open(onTestFinished);
-        await page.getByRole("button", { name: "Search" }).click();
+    // The results don't depend on the screen. One visit loads the index only once.
+    test("a search leads to the right page", { timeout: 300_000 }, async ({ onTestFinished }) => {
+      const page = await open(onTestFinished);
+      await page.getByRole("button", { name: "Search" }).click();
+      const first = page.locator(".results .result").first();
+      for (const [word, path] of width === screens[0].width ? searches : searches.slice(-1)) {
+        await page.getByRole("searchbox").fill("");
+        await first.waitFor({ state: "detached" });
         await page.getByRole("searchbox").fill(word);
-        await page.locator(".results .result").first().click();
-        await page.waitForURL((url) => url.href !== address);
-        const { pathname, hash } = new URL(page.url());
-        expect(pathname).toBe(`${base}${path}.html`);
-        await page.locator(`main [id="${hash.slice(1)}"]`).waitFor();
-        expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(
-          width,
-        );
-      },
-    );
+        expect
+          .soft((await first.getAttribute("href")).split("#")[0], word)
+          .toBe(`${base}${path}.html`);
+      }
+
+      await first.click();
+      await page.waitForURL((url) => url.href !== address);
+      await page.locator(`main [id="${new URL(page.url()).hash.slice(1)}"]`).waitFor();
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(
+        width,
+      );
+    });
 
     test("no table is cut off", { timeout: 300_000 }, async ({ onTestFinished }) => {
       // The pages are complete without their scripts, and load faster.

@@ -9,6 +9,7 @@ import { check } from "../../../src/index.ts";
 import { compile, loadTargets } from "../../../src/review/programs.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
 import { produceAll } from "../../../targets/shared/produce.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { casesOf } from "./cases.ts";
 import { exceptions } from "./output-exceptions.ts";
 
@@ -52,35 +53,39 @@ async function codesOf(text, target) {
 
 const applied = rules.filter(({ yaml }) => yaml.via !== "never");
 
-test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, rule) => {
-  const { wrong, right } = casesOf(rule);
-  const own = exceptions.filter((exception) => exception.codes.includes(code));
-  const [used, differences] = [new Set(), []];
-  let compared = 0;
-  for (const text of [...wrong, ...right]) {
-    // The further right cases matter where a second check could differ from the first. One target shows that.
-    const isFurtherRight = right.indexOf(text) > 0;
-    if (isFurtherRight && !rule.yaml.check) continue;
-    for (const target of (await targetsOf(text)).slice(0, isFurtherRight ? 1 : undefined)) {
-      const { program, output } = (await codesOf(text, target)) ?? {};
-      if (program === undefined) continue;
-      compared += 1;
-      if (program.includes(code) === output.includes(code)) continue;
-      const exception = own.find(
-        ({ targets = [target.name], programs = /./, reportedAs }) =>
-          program.includes(code) &&
-          targets.includes(target.name) &&
-          programs.test(text) &&
-          (reportedAs === undefined || output.includes(reportedAs)),
-      );
-      if (exception) used.add(exception);
-      else differences.push(`${target.name}: ${text} has [${program}], and its output [${output}]`);
+test.each((await sampleOf(applied, 3)).map((rule) => [rule.code, rule]))(
+  "%s",
+  async (code, rule) => {
+    const { wrong, right } = casesOf(rule);
+    const own = exceptions.filter((exception) => exception.codes.includes(code));
+    const [used, differences] = [new Set(), []];
+    let compared = 0;
+    for (const text of [...wrong, ...right]) {
+      // The further right cases matter where a second check could differ from the first. One target shows that.
+      const isFurtherRight = right.indexOf(text) > 0;
+      if (isFurtherRight && !rule.yaml.check) continue;
+      for (const target of (await targetsOf(text)).slice(0, isFurtherRight ? 1 : undefined)) {
+        const { program, output } = (await codesOf(text, target)) ?? {};
+        if (program === undefined) continue;
+        compared += 1;
+        if (program.includes(code) === output.includes(code)) continue;
+        const exception = own.find(
+          ({ targets = [target.name], programs = /./, reportedAs }) =>
+            program.includes(code) &&
+            targets.includes(target.name) &&
+            programs.test(text) &&
+            (reportedAs === undefined || output.includes(reportedAs)),
+        );
+        if (exception) used.add(exception);
+        else
+          differences.push(`${target.name}: ${text} has [${program}], and its output [${output}]`);
+      }
     }
-  }
-  expect(compared).toBeGreaterThan(0);
-  expect.soft(differences).toEqual([]);
-  expect(
-    own.filter((exception) => !used.has(exception)),
-    "exceptions that are not needed",
-  ).toEqual([]);
-});
+    expect(compared).toBeGreaterThan(0);
+    expect.soft(differences).toEqual([]);
+    expect(
+      own.filter((exception) => !used.has(exception)),
+      "exceptions that are not needed",
+    ).toEqual([]);
+  },
+);

@@ -3,6 +3,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { parse } from "yaml";
 import { guards } from "../../../src/review/changes/guards.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { down, setUp } from "../../operate/apply/refusals/example.ts";
 import { runAction } from "../../support/action.ts";
 import "../../support/built.ts";
@@ -57,6 +58,8 @@ function findChange(changes, code: string) {
   );
 }
 
+const metAction = new Set<string>();
+
 /** `diff`, the hook and the Action stop the change, and do so by default if `build` does. */
 async function expectReviewToStop(repository: Repository, code: string, isByDefault: boolean) {
   const { exit, changes } = await diff(repository, isByDefault ? "data" : "refused");
@@ -69,6 +72,10 @@ async function expectReviewToStop(repository: Repository, code: string, isByDefa
   const said = await runHook(repository, isByDefault ? hook.args : ["--fail-on", "refused"]);
   expect(said).toMatch(/^1 /);
   expect(lettersOf(said)).toContain(lettersOf(change.message));
+
+  // The Action only passes its level to `diff`, and starts three processes for that. Each guard meets it once.
+  if (metAction.has(code)) return changes;
+  metAction.add(code);
 
   const base = repository.git("rev-parse", "HEAD").toString().trim();
   const { isGood, text } = runAction(repository.top, {
@@ -91,7 +98,8 @@ async function refusalsOf(world): Promise<readonly string[]> {
   return JSON.parse(output).refusals.map((refusal) => refusal.code);
 }
 
-describe.each(Object.entries(guards))("%s", (code, guard) => {
+describe.each(Object.entries(guards))("%s", async (code, guard) => {
+  const turn = Object.keys(guards).indexOf(code);
   const { targets, files, yaml, installed, prepare, isUnsaved } = examples[code];
   const { losesData = false, exceptions = {}, codeInApply = code } = guard;
 
@@ -99,7 +107,7 @@ describe.each(Object.entries(guards))("%s", (code, guard) => {
     (target === "compose" ? [""] : ["", "gitops flux"]).map((block) => [target, block]),
   );
 
-  test.each(files ? setUps : [])(
+  test.each(await sampleOf(files ? setUps : [], 4, turn))(
     "build, diff, the hook and the Action: %s %s",
     async (...setUp) => {
       const [before, after] = files(...setUp);
@@ -129,28 +137,34 @@ describe.each(Object.entries(guards))("%s", (code, guard) => {
     },
   );
 
-  test.each(yaml ? targets : [])("diff, the hook and the Action on YAML: %s", async (target) => {
-    const name = target === "compose" ? "compose.yaml" : "milvus.yaml";
-    const repository = await stage(name, yaml);
-    await expectReviewToStop(repository, code, losesData);
+  test.each(await sampleOf(yaml ? targets : [], 4, turn))(
+    "diff, the hook and the Action on YAML: %s",
+    async (target) => {
+      const name = target === "compose" ? "compose.yaml" : "milvus.yaml";
+      const repository = await stage(name, yaml);
+      await expectReviewToStop(repository, code, losesData);
 
-    repository.write(name, `# milvusc: allow ${guard.allow} "done"\n${yaml[1]}`);
-    expect((await diff(repository, "refused")).exit).toBe(0);
-  });
+      repository.write(name, `# milvusc: allow ${guard.allow} "done"\n${yaml[1]}`);
+      expect((await diff(repository, "refused")).exit).toBe(0);
+    },
+  );
 
-  test.each(exceptions.apply ? [] : targets)("apply: %s", async (target) => {
-    const [before, after] = files?.(target, "") ?? [installed, installed];
-    const world = await setUp({ installed: before, program: after, prepare });
-    expect(await refusalsOf(world)).toContain(codeInApply);
+  test.each(await sampleOf(exceptions.apply ? [] : targets, 2, turn))(
+    "apply: %s",
+    async (target) => {
+      const [before, after] = files?.(target, "") ?? [installed, installed];
+      const world = await setUp({ installed: before, program: after, prepare });
+      expect(await refusalsOf(world)).toContain(codeInApply);
 
-    const takesAllow = guard.confirmation !== undefined || code === "data-left-behind";
-    world.edit(withAllows(after, [guard.allow]));
-    expect((await refusalsOf(world)).includes(codeInApply)).toBe(!takesAllow);
+      const takesAllow = guard.confirmation !== undefined || code === "data-left-behind";
+      world.edit(withAllows(after, [guard.allow]));
+      expect((await refusalsOf(world)).includes(codeInApply)).toBe(!takesAllow);
 
-    // summary.test.ts shows that the saved state has the same facts on the other targets.
-    if (files === undefined || isUnsaved || target !== "compose") return;
-    down(world);
-    world.edit(after);
-    expect((await refusalsOf(world)).includes(codeInApply)).toBe(!exceptions.stopped);
-  });
+      // summary.test.ts shows that the saved state has the same facts on the other targets.
+      if (files === undefined || isUnsaved || target !== "compose") return;
+      down(world);
+      world.edit(after);
+      expect((await refusalsOf(world)).includes(codeInApply)).toBe(!exceptions.stopped);
+    },
+  );
 });

@@ -10,6 +10,7 @@ import { kindOfName } from "../../../src/base/diagnostics/secrets/names.ts";
 import { commands } from "../../../src/cli/commands/index.ts";
 import { render } from "../../../src/index.ts";
 import { loadYaml } from "../../../src/view/yaml.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { program, World } from "../../operate/apply/world.ts";
 import { docker, observeWith } from "../../operate/doctor/support.ts";
 import { milvusc, milvuscOn } from "../../support/command-line.ts";
@@ -126,7 +127,8 @@ test("each command is tried, or reads no secret", () => {
 });
 
 test.each(places)("$title in a program", async ({ name, around, prefix }) => {
-  for (const [index, spelling] of spellings.entries()) {
+  const [first, ...others] = spellings.entries();
+  for (const [index, spelling] of [first, ...(await sampleOf(others, 4, name.length))]) {
     // All is on one line, and the `allow` causes a finding there.
     const programWith = (marker) => {
       const setting = spelling.replace("«", name).replaceAll("»", prefix + marker);

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { nameSection } from "../../../src/review/changes/headings.ts";
 import { firstRelease, lastRelease, programs } from "../../compat/releases.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { examples } from "../../operate/apply/refusals/all.ts";
 import { type Example, setUp } from "../../operate/apply/refusals/example.ts";
 import { program, targets } from "../../operate/apply/world.ts";
@@ -71,7 +72,7 @@ test("the messages are scrambled", async () => {
   expect(await firstLine(scrambled)).toMatch(/^error\[[\w-]+\]: zz /);
 });
 
-test.each(["valid", "invalid", "hand-written", "inputs"].flatMap(foldersIn))(
+test.each(await sampleOf(["valid", "invalid", "hand-written", "inputs"].flatMap(foldersIn), 4))(
   "check of %s",
   async (_, files) => {
     await expectSameDecisions(["check", ".", "--format=json"], files);
@@ -79,7 +80,7 @@ test.each(["valid", "invalid", "hand-written", "inputs"].flatMap(foldersIn))(
   },
 );
 
-test.each(foldersIn("hand-written"))("the fixes of %s", async (_, files) => {
+test.each(await sampleOf(foldersIn("hand-written"), 4))("the fixes of %s", async (_, files) => {
   const fixedBy = async (bundle: Bundle) =>
     (await runIn(bundle, ["check", ".", "--fix-yaml", "--unsafe-fixes"], files)).files;
   expect(await fixedBy(scrambled)).toEqual(await fixedBy(original));
@@ -101,16 +102,19 @@ test("check of invalid guesses", async () => {
   await expectSameDecisions(["check", ".", "--format=json"], Object.fromEntries(files));
 });
 
-test.each(savedNames)("doctor of %s", async (name) => {
+test.each(await sampleOf(savedNames, 4))("doctor of %s", async (name) => {
   const files = { "a.json": savedText(name) };
   await expectSameDecisions(["doctor", "--from=a.json", "--format=json", "--before-drain"], files);
 });
 
-describe("diff", () => {
+describe("diff", async () => {
   const words = ["diff", "old.mvs", "new.mvs", "--fail-on=outage"];
 
   test.each(
-    rankedEdits.map((edit, index) => ({ ...edit, target: targets[index % targets.length] })),
+    (await sampleOf(rankedEdits, 4)).map((edit, index) => ({
+      ...edit,
+      target: targets[index % targets.length],
+    })),
   )("to $after on $target", async ({ before, after, target }) => {
     const files = { "old.mvs": before, "new.mvs": after };
     await expectSameDecisions([...words, `--target=${target}`, "--format=json"], files);
@@ -151,7 +155,7 @@ describe.each(programs.filter(({ release }) => [firstRelease, lastRelease].inclu
   },
 );
 
-describe("apply", () => {
+describe("apply", async () => {
   type Situation = Pick<Example, "installed" | "program" | "prepare" | "command">;
 
   async function expectSameOutcome(situation: Situation) {
@@ -177,7 +181,7 @@ describe("apply", () => {
     expect(fields).toContain("code=reduced-resources");
   });
 
-  test.each([...examples])("the refusal %s", async (code, [example]) => {
+  test.each(await sampleOf([...examples], 4))("the refusal %s", async (code, [example]) => {
     const { fields, labels } = await expectSameOutcome(example);
     // `destroy` has no JSON format.
     expect([...fields, ...(labels ?? [])]).toContainEqual(

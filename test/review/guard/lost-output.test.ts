@@ -7,7 +7,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { run } from "../../../src/cli/run.ts";
 import { build, diff } from "../../../src/index.ts";
-import { deal } from "../../generator/runs.ts";
+import { deal, sampleOf } from "../../generator/runs.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
@@ -78,8 +78,14 @@ const ways = [
     program: "infra/store.mvs",
     out: "infra/deploy",
   },
-  { name: "never committed", before: "rm -r deploy; commit", isGone: true },
-  { name: "always ignored", before: "echo deploy >.gitignore; commit; rm -r deploy", isGone: true },
+  { name: "never committed", before: "rm -r deploy; commit" },
+  { name: "always ignored", before: "echo deploy >.gitignore; commit; rm -r deploy" },
+  {
+    name: "ignored, and the edit committed",
+    before: "echo deploy >.gitignore; commit; rm -r deploy",
+    after: "commit",
+    isGone: true,
+  },
   { name: "deleted, without Git", before: "rm -rf .git deploy", isGone: true },
 ];
 
@@ -106,8 +112,8 @@ describe("an edit that puts data at risk is refused, or the build says that it t
       changes.some((one) => one.rank === "data" && !one.allowed),
     );
   };
-  // Each edit goes to one way. With EVERY=1, each way gets all of them.
-  const hands = await deal(risky, ways.length);
+  // ranks.test.ts judges each edit, so CI draws some for each way. With EVERY=1, each way gets all of them.
+  const hands = await deal(await sampleOf(risky, 4), ways.length);
 
   test.each(ways.map((way, index) => ({ ...way, index })))(
     "$name",
@@ -176,10 +182,9 @@ describe("a program that moves into a subfolder, and is built there", () => {
     );
   });
 
-  test("names the old files if Git shows no move", async () => {
+  test("is compared with its own last commit if Git shows no move", async () => {
     const said = await buildInSubfolder("commit; rm cluster.mvs; commit", shop(grown));
-    expect(said).toMatch(/^0 /);
-    expect(linesWith("../deploy", said)).toMatchSnapshot();
+    expect(said).toMatch(/^1 .*data-left-behind/s);
   });
 
   test("is new while the old program stays", async () => {
@@ -198,8 +203,8 @@ describe.each(["compose", "k8s", "helm", "operator"])(
       const { shell, write, milvusc, top } = await built(shop("", { target }));
       shell("commit");
       const names = readdirSync(join(top, "deploy"));
-      for (const name of names)
-        for (const loss of losses) {
+      for (const [turn, name] of (await sampleOf(names, 2)).entries())
+        for (const loss of await sampleOf(losses, 3, turn)) {
           shell(`git reset -q --hard; ${loss} deploy/${name}`);
           for (const [body, exit] of [
             [grown, "1"],

@@ -89,7 +89,7 @@ async function expectRefused(text, ...options) {
 }
 
 describe.each(["merge", "rebase"])("%s", async (command) => {
-  test.each(await sampleOf(pairs, 3))("of %s and %s", async (first, second) => {
+  test.each(await sampleOf(pairs, 6, command.length))("of %s and %s", async (first, second) => {
     const conflicts = combine(first, command, second);
     for (const name of [first, second]) expect(read("cluster.mvs")).toContain(edits[name][1]);
     if (second !== "clients") expect(conflicts).not.toBe("");

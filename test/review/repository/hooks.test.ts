@@ -3,6 +3,7 @@ import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
+import { sampleOf } from "../../generator/runs.ts";
 import { createRepository } from "../../support/repository.ts";
 import { compose } from "../../view/support.ts";
 import { lastLineOf } from "../lines.ts";
@@ -307,7 +308,7 @@ test.each(fixtures)(
       findingsIn(await repository.milvusc("check", "--tracked", "--format", "json"));
     const before = await checkAll();
 
-    for (const name of namesFrom("ls-files")) {
+    for (const name of await sampleOf(namesFrom("ls-files"), 3)) {
       const original = repository.read(name);
       for (const [fault, inject] of Object.entries(faults)) {
         const text = inject(original);
@@ -337,7 +338,9 @@ test("with `pass_filenames: false`, the YAML hook checks all deployments", async
 });
 
 test("the hook names a program's open client port without any other finding", async () => {
-  stage({ "cluster.mvs": "cluster a standalone < milvus 2.6.27; expose client 19530 >" });
+  stage({
+    "cluster.mvs": "cluster a standalone < milvus 2.6.27; authorization off; expose client 19530 >",
+  });
   expect(await runHook("check")).toMatchSnapshot();
 });
 
