@@ -7,7 +7,7 @@ import { createMemoryHost } from "../support/memory-host.ts";
 import { linesWith } from "../support/printed.ts";
 
 const dev = "cluster dev standalone < milvus 2.6.27 >\n";
-const two = `${dev}cluster test standalone < milvus 2.6.27; expose client 19531 >\n`;
+const two = `${dev}cluster test standalone < milvus 2.6.27; expose client 127.0.0.1:19531 >\n`;
 const build = ["build", "a.mvs", "--target", "compose"];
 const secret = "cluster dev standalone < milvus 2.6.27; authorization on { root env ROOT } >\n";
 
@@ -30,9 +30,9 @@ describe("standard output", () => {
     expect(ran.output).toContain("\nservices:\n");
   });
 
-  test("reports that there are more files", async () => {
+  test("names the variables to set", async () => {
     const ran = await milvusc(build, { files: { "a.mvs": secret } });
-    expect(ran.errors).toMatch(/^Files: +\.env\.example .*--out DIR/m);
+    expect(ran.errors).toMatch(/^Before: Set ROOT in \.env/m);
   });
 
   test("is empty if there are errors", async () => {
@@ -74,7 +74,7 @@ describe("--out", () => {
   });
 
   test("two clusters with the same name are an error", async () => {
-    const files = { "a.mvs": dev, "b.mvs": dev.replace("<", "< expose client 19531;") };
+    const files = { "a.mvs": dev, "b.mvs": dev.replace("<", "< expose client 127.0.0.1:19531;") };
     const words = ["build", "a.mvs", "b.mvs", "--target", "compose", "--out", "deploy"];
     const ran = await milvusc(words, { files });
     expect(ran.exit).not.toBe(0);
@@ -142,7 +142,7 @@ describe("--out", () => {
 
   test("the files of a removed cluster are removed with their folder", async () => {
     const host = createMemoryHost({ files: { "a.mvs": two, "deploy/test/mine.txt": "" } });
-    const three = `${two}cluster old standalone < milvus 2.6.27; expose client 19532 >\n`;
+    const three = `${two}cluster old standalone < milvus 2.6.27; expose client 127.0.0.1:19532 >\n`;
     const rewrite = (text: string) => {
       host.writeFile("a.mvs", text);
     };

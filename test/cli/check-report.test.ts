@@ -29,7 +29,7 @@ test("the listed codes exist, and no harmless one has anything at stake", () => 
 describe("the worst finding comes first", () => {
   test("in a program", async () => {
     const body =
-      "workload { vectors 1M; dim 8; qps 20 }\nexpose client 80\nexpose minio.console 9001";
+      "workload { vectors 1M; dim 8; qps 20 }\nauthorization off\nexpose client 80\nexpose minio.console 9001";
     expect(codesIn(await check(program(body)))[0]).toBe("exposed-console");
   });
 

@@ -61,7 +61,8 @@ describe("diff", () => {
   });
 
   test("--against compares with a commit, and takes imports from there", async () => {
-    const child = 'import "base.mvs"\ncluster b standalone extends a < expose client 19531 >\n';
+    const child =
+      'import "base.mvs"\ncluster b standalone extends a < expose client 127.0.0.1:19531 >\n';
     const files = { "base.mvs": memory, "b.mvs": child };
     const commits = { main: { "base.mvs": before, "b.mvs": child } };
     const words = ["diff", "b.mvs", "--against", "main"];
@@ -91,7 +92,9 @@ describe("diff", () => {
   });
 
   test("lists new, renamed and removed clusters", async () => {
-    const other = before.replace("cluster a", "cluster b").replace(" >", "; expose client 19531 >");
+    const other = before
+      .replace("cluster a", "cluster b")
+      .replace(" >", "; expose client 127.0.0.1:19531 >");
     const ran = (old: string, now: string, ...words: readonly string[]) =>
       diffJson({ "old.mvs": old, "new.mvs": now }, ...words);
     const added = { cluster: "b", note: "new" };
@@ -189,7 +192,7 @@ describe("build --out", () => {
   });
 
   test("a renamed cluster is also recognized beside another one", async () => {
-    const other = "cluster z standalone < milvus 2.6.27; expose client 19531 >\n";
+    const other = "cluster z standalone < milvus 2.6.27; expose client 127.0.0.1:19531 >\n";
     const host = createMemoryHost({ files: { "a.mvs": before + other } });
     await milvuscOn(host, out);
     host.writeFile("a.mvs", before.replace("cluster a", "cluster b") + other);

@@ -53,8 +53,9 @@ async function build(statement: string, target: string): Promise<string> {
     ? '\ncluster east standalone < host "east.example.com" >'
     : "";
   const input = `cluster a ${mode} < ${isComplete ? "" : "milvus 2.6.27; "}${statement} >${primary}`;
+  const needsScript = /standby-of|scheduler/.test(statement);
   const { exit, output, errors } = await milvusc(
-    ["build", "-", "--target", target, "--cluster", "a"],
+    ["build", "-", "--target", target, "--cluster", "a", ...(needsScript ? ["--out", "out"] : [])],
     { input },
   );
   expect({ exit, input, errors }).toMatchObject({ exit: 0 });

@@ -124,7 +124,7 @@ describe("the next steps", () => {
     async (target) => {
       const built = async (expose: string) => {
         const files = {
-          "cluster.mvs": `cluster a standalone < milvus 2.6.27; expose client ${expose} >`,
+          "cluster.mvs": `cluster a standalone < milvus 2.6.27; authorization off; expose client ${expose} >`,
         };
         return await milvusc(["build", "--target", target, "--out", "."], { files });
       };
@@ -211,7 +211,8 @@ describe("the next steps", () => {
 
   test("are one line for many clusters", async () => {
     const clusters = [1, 2, 3, 4].map(
-      (n) => `cluster c${n} standalone < milvus 2.6.27; expose client 1953${n} >`,
+      (n) =>
+        `cluster c${n} standalone < milvus 2.6.27; authorization off; expose client 127.0.0.1:1953${n} >`,
     );
     const { errors } = await milvusc([...build, "out"], {
       files: { "cluster.mvs": clusters.join("\n") },
@@ -233,7 +234,7 @@ describe("the next steps", () => {
   test("say who reaches the port, and which line lets others in", async () => {
     const connectLines = async (body) => /^ *Connect:.*(?:\n {4,}.*)*/m.exec(await steps(body))[0];
     expect(await connectLines("")).toMatchSnapshot("closed");
-    expect(await connectLines("expose client 19530")).toMatchSnapshot("open");
+    expect(await connectLines("authorization off; expose client 19530")).toMatchSnapshot("open");
   });
 
   test("name missing certificates, and the address on a shared network", async () => {

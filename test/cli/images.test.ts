@@ -7,7 +7,7 @@ const files = {
   "a.mvs": `cluster a standalone < ${body}; registry "reg.example.com/m" >\n`,
   "quay.mvs": `cluster a standalone < ${body}; registry "quay.io" "reg.example.com/q" >\n`,
   "plain.mvs": `cluster plain distributed < ${body} >\n`,
-  "two.mvs": `cluster one standalone < ${body}; expose client 19531 >
+  "two.mvs": `cluster one standalone < ${body}; expose client 127.0.0.1:19531 >
 cluster two standalone < ${body}; standalone { image "own.example.com/milvus:v2.6.27" } >\n`,
   "template.mvs": "cluster a < milvus 2.6.27 >\n",
   "wrong.mvs": "cluster a standalone < milvus 2.6.27; atu >\n",

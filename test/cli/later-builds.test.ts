@@ -22,7 +22,12 @@ test.each([
     "expose client 127.0.0.1:29530",
     "http://127.0.0.1:29530",
   ],
-  ["k8s", "expose client 19530", "expose client 29530", "http://standalone.a:29530"],
+  [
+    "k8s",
+    "authorization off; expose client 19530",
+    "authorization off; expose client 29530",
+    "http://standalone.a:29530",
+  ],
 ])(
   "on %s, a later build prints an address only if it has changed",
   async (target, before, after, address) => {

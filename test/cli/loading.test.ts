@@ -52,7 +52,7 @@ test("only the configuration keys that a program needs are parsed", () => {
   };
   const clusters = ["2.2.16", "2.5.27", "2.6.27"].map(
     (version, at) =>
-      `cluster a${at} distributed < milvus ${version}; host "h${at}"; proxy x2; expose client 19530 >`,
+      `cluster a${at} distributed < milvus ${version}; host "h${at}"; proxy x2; authorization off; expose client 19530 >`,
   );
   expect(rowsFor(clusters.join("\n"))).toBe(0);
   expect(rowsFor("cluster a standalone < milvus 2.6.27; config { log.level debug } >")).toBe(1);

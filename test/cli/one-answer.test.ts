@@ -58,10 +58,10 @@ test("--fix says why it leaves a fix", async () => {
 
 test.each([
   ["", false],
-  ["expose client 19531", true],
+  ["authorization off; expose client 19531", true],
   ["expose client 127.0.0.1:19530", false],
   ["expose client 19530; authorization on { root secret root }", false],
-  ["expose client 19530; target k8s { }", false],
+  ["authorization off; expose client 19530; target k8s { }", false],
 ])("with `%s`, the last line names the open client port: %s", async (statement, isOpen) => {
   const { errors } = await milvusc(["check"], {
     files: { "a.mvs": `cluster a standalone < ${statement} >` },

@@ -256,7 +256,7 @@ test("a file name and a program stay text in Markdown", async () => {
 
 test("a plan finds the files among those of other clusters and targets", async () => {
   const build = "build a.mvs --target compose --target k8s --out deploy";
-  const other = "cluster b standalone < milvus 2.6.27; expose client 19531 >";
+  const other = "cluster b standalone < milvus 2.6.27; expose client 127.0.0.1:19531 >";
   const { files } = await milvusc(build.split(" "), { files: { "a.mvs": one + other } });
   const plan = (target) =>
     milvusc(`upgrade a.mvs --to 2.6.27 --cluster a --target ${target} --out deploy`.split(" "), {

@@ -39,7 +39,7 @@ test("a removed code is a note, and the fix deletes the statement", async () => 
 });
 
 test("an inherited statement is reported once", async () => {
-  const text = `${program(even)}cluster b extends a < expose client 19531 >`;
+  const text = `${program(even)}cluster b extends a < expose client 127.0.0.1:19531 >`;
   expect((await check([{ name: "a.mvs", text }])).map(({ code }) => code)).toEqual(["former-code"]);
 });
 

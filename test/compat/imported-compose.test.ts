@@ -22,7 +22,7 @@ const expectedIn = (project) =>
   );
 
 async function build(files) {
-  const ran = await milvusc(["build"], { files });
+  const ran = await milvusc(["build", "--fix"], { files });
   expect(ran.exit, ran.errors).toBe(0);
   expect(ran.files["docker-compose.yml"]).toBe(frozen["docker-compose.yml"]);
   return ran;

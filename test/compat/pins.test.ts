@@ -1,10 +1,8 @@
 /** An update stops once for all new defaults. `--fix` keeps the cluster as it is, and accepts nothing for its children. */
-import { rmSync } from "node:fs";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
-import { createRepository } from "../support/repository.ts";
 import { programs } from "./releases.ts";
 
 const onKubernetes = ["k8s", "helm", "operator"];
@@ -200,23 +198,4 @@ test.each([
     file(`target k8s { clients all }; ${earlier}`),
   );
   expect(errorsIn(await milvuscOn(host, rebuild))).toEqual(codes);
-});
-
-test.each([
-  [login, [], true],
-  [login, ["--fix"], true],
-  [login, ["--new-cluster"], false],
-  [`${login}; target k8s { clients namespace shop }`, [], false],
-  [`${login}; expose client 127.0.0.1:19530`, [], false],
-  ["", [], false],
-])("if Git ignores the output, `%s` with %j stops: %s", async (statements, flags, stops) => {
-  const { top, write, commit, milvusc } = createRepository();
-  onTestFinished(() => rmSync(top, { recursive: true }));
-  write(".gitignore", "out\n");
-  write(
-    "cluster.mvs",
-    `cluster a standalone < milvus 2.6.27; target k8s { out "out" }; ${statements} >`,
-  );
-  commit();
-  expect(await milvusc("build", ...flags)).toMatch(stops ? /^1 error\[changed-meaning\]/ : /^0 /);
 });

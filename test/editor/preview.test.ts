@@ -10,7 +10,7 @@ const text = `cluster small standalone < milvus 2.6.27; expose client 127.0.0.1:
 cluster large distributed <
   milvus 2.5.27
   querynode x2
-  expose client 19530
+  authorization off; expose client 19530
   storage etcd(3), minio(4), pulsar(3)
 >
 `;
@@ -59,7 +59,8 @@ test("a problem is a mark in the picture", async () => {
 });
 
 test("the picture is that of `graph` for the selected target", async () => {
-  const program = "cluster a distributed < milvus 2.6.27; proxy x2; expose client 19530 >";
+  const program =
+    "cluster a distributed < milvus 2.6.27; proxy x2; authorization off; expose client 19530 >";
   const pictures = new Map<string, string>();
   for (const target of ["compose", "k8s", "helm", "operator"]) {
     const words = ["graph", "--format", "svg", "--target", target];

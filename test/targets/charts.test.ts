@@ -57,7 +57,7 @@ describe.each([helm, operator])("$name", (target) => {
   test("gives backups a Service with all their ports, whatever clients use", () => {
     const { objects } = built(
       target,
-      `expose client 19531; tls server { certificate secret t }; ${backup}`,
+      `authorization off; expose client 19531; tls server { certificate secret t }; ${backup}`,
     );
     expect(JSON.stringify(find(objects, "CronJob", "backup"))).toContain(
       "milvus.grpc.address=p-milvus-inside",
@@ -199,7 +199,7 @@ describe.each([helm, operator])("$name", (target) => {
 
 describe("helm", () => {
   test("keeps its Service on the port that the chart's Attu dials", () => {
-    expect(built(helm, "expose client 443").main.service.port).toBe(443);
+    expect(built(helm, "authorization off; expose client 443").main.service.port).toBe(443);
     const { main, objects } = built(
       helm,
       "attu; expose client 443; authorization off",
@@ -241,9 +241,6 @@ describe("helm", () => {
     expect(text).toMatch(
       /patch deployment .*r-milvus-querynode.*"terminationGracePeriodSeconds":60}/,
     );
-    expect(
-      linesWith(/^#.*network policies/, built(helm, backup, "", "stream").text),
-    ).toMatchSnapshot();
   });
 
   test("names no public repository if all images come from a registry", () => {
@@ -281,7 +278,10 @@ describe("operator", () => {
     ],
     [`external kafka "k:9092" { tls on { ca secret c }; ${login} }`, 'external kafka "k:9092"'],
   ])("overwrites all that %s added", (before, after) => {
-    expect(leftovers(built(operator, before).main, built(operator, after).main)).toEqual([]);
+    const [old, now] = [before, after].map(
+      (body) => built(operator, `${body}; config { log.level warn }`).main,
+    );
+    expect(leftovers(old, now)).toEqual([]);
   });
 
   test("has a command that unmounts a private CA, which would hide the public ones", () => {

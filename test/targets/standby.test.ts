@@ -11,7 +11,8 @@ import { emitted } from "../generator/compiled.ts";
 import { compileText, described } from "../support/compile.ts";
 
 const exposed = (body: string): string =>
-  body.includes("expose client") ? "" : "expose client 19530";
+  (body.includes("authorization") ? "" : "authorization off; ") +
+  (body.includes("expose client") ? "" : "expose client 19530");
 const east = (body = "", mode = "standalone") =>
   `cluster east ${mode} < milvus 2.6.27; host "east.example.com"; ${exposed(body)}; ${body} >\n`;
 const west = (body = "", block = "") =>

@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { build, diff, importDeployment } from "../../src/index.ts";
 import { compose, manifests } from "./support.ts";
 
-const place = { release: "r", namespace: "n", chart: "4.2.58" };
+const place = { release: "r", namespace: "ns", chart: "4.2.58" };
 const file = (text) => [{ name: "a.yaml", text }];
 const rankOf = async (before, after) =>
   (await diff(file(before), file(after), place)).differences[0].rank;

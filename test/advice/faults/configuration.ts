@@ -99,7 +99,7 @@ export const configurationFaults: readonly Fault[] = [
     inject: (subject) =>
       subject.source.text.includes("log.level")
         ? undefined
-        : variable(subject, "«LOG_LEVEL debug»"),
+        : variable(subject, "«LOG_LEVEL error»"),
   },
   {
     name: "another folder for the configuration",

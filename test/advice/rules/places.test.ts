@@ -16,8 +16,8 @@ function reported(marked: string): void {
 
 test.each([
   "cluster a standalone < milvus 2.6.27; attu; «expose attu 127.0.0.1:19530» >",
-  "cluster a standalone < milvus 2.6.27; attu; expose client 3000; «expose attu 127.0.0.1:3000» >",
-  "cluster a standalone < milvus 2.6.27; attu; expose attu 127.0.0.1:3000; «expose client 3000» >",
+  "cluster a standalone < milvus 2.6.27; attu; authorization off; expose client 3000; «expose attu 127.0.0.1:3000» >",
+  "cluster a standalone < milvus 2.6.27; attu; expose attu 127.0.0.1:3000; authorization off; «expose client 3000» >",
   'cluster a standalone < milvus 2.6.27; target compose { join "web" { «members all» } } >',
   'cluster a standalone < milvus 2.6.27; external s3 "m:443" { bucket "data"; «tls off» } >',
   'cluster a standalone < milvus 2.6.27; external etcd "e:2379", "«e:2379»" >',
@@ -73,7 +73,7 @@ test("one misplaced component is one diagnostic, with a fix", () => {
 
 test("all forms of the address of all interfaces are recognized", () => {
   const clash =
-    "cluster a standalone < milvus 2.6.27; attu; expose client 0.0.0.0:3000; expose attu 127.0.0.1:3000 >";
+    "cluster a standalone < milvus 2.6.27; attu; authorization off; expose client 0.0.0.0:3000; expose attu 127.0.0.1:3000 >";
   expect(described(compileText(clash))).toContain("duplicate-host-port");
   for (const address of ["0.0.0.0:", "[::]:", ""])
     expect(
@@ -100,7 +100,7 @@ test("the work of all rules grows in proportion to the number of deployments", (
   const text = (count: number) =>
     Array.from({ length: count }, (_, index) => {
       const name = `c${index}`;
-      return `cluster ${name} distributed < milvus 2.6.27; host "h"; expose client ${2000 + index}; target compose { project ${name} } >`;
+      return `cluster ${name} distributed < milvus 2.6.27; host "h"; expose client 127.0.0.1:${2000 + index}; target compose { project ${name} } >`;
     }).join("\n");
   const lookups = (count: number) => {
     const { resolved } = resolveSources([{ name: "a.mvs", text: text(count) }]);

@@ -18,13 +18,13 @@ async function codesOf(text, targets) {
 const mistakes = [
   [
     "privileged-host-port",
-    (block) => cluster("a", `expose client 443; ${block}`),
+    (block) => cluster("a", `authorization off; expose client 443; ${block}`),
     "compose",
     "k8s",
   ],
   [
     "ephemeral-host-port",
-    (block) => cluster("a", `expose client 53100; ${block}`),
+    (block) => cluster("a", `authorization off; expose client 53100; ${block}`),
     "compose",
     "helm",
   ],
@@ -67,7 +67,7 @@ test.each([
 });
 
 test("without --target, the blocks decide, and a program without any is for Compose", async () => {
-  const program = (block) => cluster("a", `expose client 443; ${block}`);
+  const program = (block) => cluster("a", `authorization off; expose client 443; ${block}`);
 
   expect(await codesOf(program(""), [])).toContain("privileged-host-port");
   expect(await codesOf(program(forKubernetes), [])).not.toContain("privileged-host-port");
@@ -75,7 +75,7 @@ test("without --target, the blocks decide, and a program without any is for Comp
 
 test("an allow that only another target needs is not unused", async () => {
   const allowing = (port) =>
-    cluster("a", `expose client ${port}; allow privileged-host-port "root"`);
+    cluster("a", `authorization off; expose client ${port}; allow privileged-host-port "root"`);
 
   expect(await codesOf(allowing(443), ["k8s"])).not.toContain("unused-allow");
   expect(await codesOf(allowing(8443), ["k8s"])).toContain("unused-allow");

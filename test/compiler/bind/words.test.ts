@@ -25,7 +25,8 @@ function codesOf(cell: string): string[] {
 function program(statement: string): string {
   const isVersion = /^(?:milvus|version) /.test(statement);
   const mode = /rocksmq/.test(statement) ? "standalone" : "distributed";
-  return `cluster a ${mode} < ${isVersion ? "" : "milvus 2.6.27; "}${statement} >`;
+  const choice = statement.startsWith("expose client") ? "authorization off; " : "";
+  return `cluster a ${mode} < ${isVersion ? "" : "milvus 2.6.27; "}${choice}${statement} >`;
 }
 
 test("the table has forms", () => expect(rows.length).toBeGreaterThan(12));

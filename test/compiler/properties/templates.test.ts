@@ -21,7 +21,7 @@ const within = (block, ...texts) => texts.flatMap(thrice).map((text) => `${block
 const repeated = [
   "milvus 2.6.27",
   "storage etcd, minio, kafka",
-  "expose client 19530",
+  "expose client 127.0.0.1:19530",
   "expose etcd 127.0.0.1:2379",
   "expose minio 127.0.0.1:9000",
   "config { log.level warn }",

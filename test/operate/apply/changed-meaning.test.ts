@@ -59,7 +59,7 @@ describe.each(targets)("a cluster that everybody reaches, on %s", (target) => {
   const closed = program(target);
   const open =
     target === "compose"
-      ? program(target, "expose client 19530")
+      ? program(target, "authorization off; expose client 19530")
       : program(target, "", { block: "clients all" });
 
   // This Kubernetes creates no PVCs, so a stopped cluster has no data there.
@@ -89,7 +89,7 @@ describe.each(targets)("a cluster that everybody reaches, on %s", (target) => {
 
     world.clone(program(target, 'allow changed-meaning "fine with me"'));
     expect(await refusalsOf(world)).toEqual(["changed-meaning"]);
-    world.clone(program(target, 'allow changed-meaning "0.20: fine with me"'));
+    world.clone(program(target, 'allow changed-meaning "0.21: fine with me"'));
     expect(await refusalsOf(world)).toEqual([]);
   });
 

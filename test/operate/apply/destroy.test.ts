@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { beforeAll, describe, expect, test } from "vitest";
 import { lastLineOf, linesWith } from "../../support/printed.ts";
-import { program, targets, World } from "./world.ts";
+import { minioImage, program, targets, World } from "./world.ts";
 
 const instance = (name) => ({ "app.kubernetes.io/instance": name });
 const released = (name) => ({
@@ -89,7 +89,9 @@ const installed = {};
 beforeAll(async () => {
   for (const target of targets) {
     const block = target === "k8s" ? 'ingress "a.example.com"' : "";
-    const world = new World(program(target, "authorization off", { block }));
+    const world = new World(
+      program(target, `authorization off; ${target === "operator" ? minioImage : ""}`, { block }),
+    );
     await world.apply();
     for (const added of surroundings[target](world)) world.kubernetes.put(added);
     installed[target] = world;
@@ -240,7 +242,7 @@ describe("the operator's object store", () => {
   });
 
   test("is not installed with an image that Silo's chart cannot start, and the remedy passes", async () => {
-    const world = new World(program("operator"));
+    const world = new World(program("operator", minioImage));
     world.kubernetes.put(operator("1.3.13"));
     const { errors, changed } = await world.apply();
     expect([errors, changed]).toEqual([expect.stringContaining("code: unstartable-store"), []]);

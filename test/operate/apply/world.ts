@@ -22,6 +22,9 @@ import { Kubernetes } from "./kubernetes.ts";
 export const targets = ["compose", "k8s", "helm", "operator"];
 export const onKubernetes = targets.slice(1);
 
+/** Operators from 1.3.10 on can't start a new object store with this image. */
+export const minioImage = 'storage minio { image "milvusdb/minio:RELEASE.2024-12-18T13-15-44Z" }';
+
 export function program(
   target,
   statements = "",

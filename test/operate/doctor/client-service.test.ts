@@ -4,7 +4,7 @@ import { milvusc } from "../../support/command-line.ts";
 import { observeWith } from "./support.ts";
 
 const program =
-  'cluster dev standalone < milvus 2.6.27; expose client 19531; target operator { out "deploy" } >';
+  'cluster dev standalone < milvus 2.6.27; authorization off; expose client 19531; target operator { out "deploy" } >';
 const labels = { "app.kubernetes.io/instance": "dev" };
 const container = {
   name: "main",

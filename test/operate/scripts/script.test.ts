@@ -29,7 +29,10 @@ test("a plain build has one script for all its folders", async () => {
   const text = (more) =>
     ["a", "b"]
       .map((name, at) =>
-        program(`${more}; expose client ${19530 + at}; target compose { out "${name}" }`, name),
+        program(
+          `${more}; expose client 127.0.0.1:${19530 + at}; target compose { out "${name}" }`,
+          name,
+        ),
       )
       .join("");
   const first = await milvusc(["build"], { files: { "cluster.mvs": text("storage etcd") } });
@@ -116,7 +119,7 @@ test.each([[buildWords], [["diff", ".", "a.mvs"]]])(
 );
 
 test("the summary of a move names the subfolder of a cluster once", async () => {
-  const { errors } = await scripted(after, after + program("expose client 19531", "b"));
+  const { errors } = await scripted(after, after + program("expose client 127.0.0.1:19531", "b"));
   expect(errors).toContain("  etcd: from ./new to ./a/new\n");
 });
 

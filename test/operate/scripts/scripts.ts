@@ -17,7 +17,7 @@ export async function scripted(before, after, { file = "move.sh", files = {}, ou
   return { ...ran, old: ran.files, now: (await build(after, { out })).files };
 }
 
-const second = (name) => program("expose client 19531", name);
+const second = (name) => program("expose client 127.0.0.1:19531", name);
 
 export const moves = {
   "another folder": [program(""), program('target compose { data all "./my disk" }')],
@@ -28,7 +28,7 @@ export const moves = {
   "files in another folder": [program("") + second("x"), program("", "b") + second("x")],
   "two clusters": [
     program("") + second("x"),
-    program("storage etcd(3)") + program("expose client 19531; storage etcd(3)", "x"),
+    program("storage etcd(3)") + program("expose client 127.0.0.1:19531; storage etcd(3)", "x"),
   ],
 };
 

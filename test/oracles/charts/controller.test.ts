@@ -155,7 +155,7 @@ withOracle("operator-controller", find, ({ start, kubectl, stop }) => {
       const one = program(
         "wide distributed",
         `authorization off
-       expose client 443; proxy x2 { spread zone }; querynode x2..8 { cpu 1; memory 8Gi; disk 77Gi }
+       authorization off; expose client 443; proxy x2 { spread zone }; querynode x2..8 { cpu 1; memory 8Gi; disk 77Gi }
        roles { variables { NOTE "{{ .Name }}" } }; tls server { certificate secret t }
        backup "0 2 29 2 *" { to s3 "s3.test:16673" { bucket dumps; credentials secret login } }`,
         `service node-port 31643; storage-class querynode fast; annotate serviceaccount all "a/b" "c"

@@ -94,7 +94,7 @@ test.each(["k8s", "helm"])("%s: narrower source ranges lock clients out", async 
 });
 
 test.each([
-  ["expose client «127.0.0.1:|»19530", "restart"],
+  ["authorization off; expose client «127.0.0.1:|»19530", "restart"],
   ["target compose { «join web { members standalone }|» }", "outage"],
 ])("compose: %s", async (statement, rank) => {
   const lines = await accessLines(S(statement), "compose");

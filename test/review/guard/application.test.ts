@@ -108,7 +108,7 @@ describe("the application is in the override file", () => {
     });
     await build(program());
     host.writeFile("shop/a/compose.override.yaml", host.files()["shop/compose.override.yaml"]);
-    const { errors } = await build(program() + standalone("expose client 19531", "b"));
+    const { errors } = await build(program() + standalone("expose client 127.0.0.1:19531", "b"));
     expect(errors).toMatch(/"\.\/a\/pg".*"\.\/pg"/);
   });
 
@@ -258,7 +258,9 @@ describe.each([
 });
 
 describe("a removed cluster", () => {
-  const others = standalone("expose client 19532", "b") + standalone("expose client 19533", "c");
+  const others =
+    standalone("expose client 127.0.0.1:19532", "b") +
+    standalone("expose client 127.0.0.1:19533", "c");
 
   async function removed(cluster, target = "compose", files = {}) {
     const { host, build } = await built(cluster + others, target, files);

@@ -38,7 +38,8 @@ async function milvusc(...words: string[]) {
 
 const diff = (file: string, ref = "HEAD") =>
   milvusc("diff", file, "--against", ref, "--fail-on", "data");
-const build = (out: string) => milvusc("build", "c.mvs", "--target", "compose", "--out", out);
+const build = (out: string) =>
+  milvusc("build", "c.mvs", "--target", "compose", "--out", out, "--new-cluster");
 
 function commit() {
   git("add", "--all");
@@ -251,7 +252,7 @@ test("a new cluster on the folders of another is a warning", async () => {
   const shop = S('target compose { data all "/srv/milvus" }', "shop");
   write("c.mvs", shop);
   commit();
-  write("c.mvs", `${shop}\ncluster staging extends shop < expose client 19531 >`);
+  write("c.mvs", `${shop}\ncluster staging extends shop < expose client 127.0.0.1:19531 >`);
   expect(warningsIn(await diff("c.mvs"))).toMatchSnapshot();
   expect(await build("o")).toMatch(/^0 .*warning\[shared-data-folder\]/s);
 });

@@ -99,7 +99,7 @@ test("an imported file can be deleted, in the same commit or later", async () =>
 test("a cluster that moves to another program is not said to be removed", async () => {
   write(
     program,
-    `${read(program)}cluster second standalone < milvus 2.6.27; expose client 19531 >`,
+    `${read(program)}cluster second standalone < milvus 2.6.27; expose client 127.0.0.1:19531 >`,
   );
   commit();
   const [first, second] = read(program).split(/(?=cluster second)/);

@@ -90,7 +90,7 @@ describe("host ports", () => {
     ["0", ["19530"]],
     ["127.0.0.1:19530 and [::1]:19530", ["127.0.0.1:19530:19530", "[::1]:19530:19530"]],
   ])("expose client %s", async (words, ports) => {
-    const body = `expose client ${words}`;
+    const body = `authorization off; expose client ${words}`;
     expect((await servicesOf("", body)).standalone.ports).toEqual(ports);
     expect((await servicesOf("", body, "distributed")).balancer.ports).toEqual(ports);
 
@@ -102,8 +102,11 @@ describe("host ports", () => {
 
   test.each([
     ["expose client 127.0.0.1:0; expose minio 127.0.0.1:0", undefined],
-    ["expose client 19530 and 127.0.0.1:19530", /duplicate-host-port.* 19530 /],
-    ["expose client env P 19530; expose minio env P 127.0.0.1:9000", /duplicate-host-port.* \$P /],
+    ["authorization off; expose client 19530 and 127.0.0.1:19530", /duplicate-host-port.* 19530 /],
+    [
+      "authorization off; expose client env P 19530; expose minio env P 127.0.0.1:9000",
+      /duplicate-host-port.* \$P /,
+    ],
     ["expose etcd 127.0.0.1:2379 and 2380", "exposed-store"],
     ["storage kafka; expose kafka 127.0.0.1:0", /unsupported-by-compose.*kafka.* port/],
   ])("%s", async (body, message) => {

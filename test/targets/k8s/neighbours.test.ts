@@ -75,7 +75,7 @@ test.each([
 ])("a child with `%s` has a duplicate public host: %s", (body, isDuplicate) => {
   const checked = compileText(`cluster a standalone < milvus 2.6.27; host "east"; authorization off
     target k8s { ingress "a.example.com" { rest "r.example.com" } } >
-    cluster b extends a < expose client 19531; ${body} >`);
+    cluster b extends a < expose client 127.0.0.1:19531; ${body} >`);
   expect(errorsOf(checked)).toMatch(isDuplicate ? /^duplicate-public-host.*$/ : /^$/);
 });
 

@@ -10,7 +10,7 @@ function limits(body: string): readonly string[] {
 
 describe("errors for settings that change the meaning", () => {
   test.each([
-    ["expose client 10.0.0.5:19530"],
+    ["authorization off; expose client 10.0.0.5:19530"],
     ['querynode { gpu devices "0" }'],
     ["target k8s { version 1.29 }"],
     ['proxy { alias "milvus.example.com" }'],

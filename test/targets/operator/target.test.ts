@@ -119,7 +119,7 @@ test("a standalone cluster in one line", () => {
   expect(spec.dependencies.storage.inCluster.values).toMatchObject({
     mode: "distributed",
     replicas: 4,
-    image: { repository: "docker.io/milvusdb/minio" },
+    image: { repository: "docker.io/pgsty/silo" },
   });
 });
 
@@ -237,7 +237,7 @@ describe("settings that the operator does not support", () => {
 
 test("the Ingress for REST leads to the port of the operator's Service", () => {
   const one = only(
-    "cluster a standalone < milvus 2.6.27; expose client 443; target operator { name a }; " +
+    "cluster a standalone < milvus 2.6.27; authorization off; expose client 443; target operator { name a }; " +
       'authorization off; target k8s { ingress "a.example.com" { rest "b.example.com" } } >',
   );
   const others = emitted(one, operator).slice(1);

@@ -29,7 +29,7 @@ const implying = [
   "«config { minio.bucketName other; minio.region north }»",
   "«tls server { certificate secret t }»",
   "«expose client off»",
-  "«expose client 19531»",
+  "«expose client 127.0.0.1:19531»",
   "authorization off; target k8s { «service load-balancer» }",
   'authorization off; target k8s { «ingress "g.example.com"» }',
   'storage kafka; «registry "r.example.com"»',

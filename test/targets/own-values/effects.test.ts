@@ -34,6 +34,11 @@ const lostKeys = [
     /segmentSyncPolicy.maxInterval$|METADATA_DISABLED$/i,
     "corrected defaults are an opinion",
   ],
+  [
+    /«claims \{ existing minio|«pull-secret/,
+    /\.storage\.inCluster\.values\.(?:persistence\.annotations\.|imagePullSecrets$)/,
+    "only Silo's chart needs these, and `defaults chart` keeps MinIO's image",
+  ],
   [/«eu-west-1/, /\.region$/, "only `region` writes the region"],
   [
     /mixcoord «x2/,

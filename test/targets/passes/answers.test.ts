@@ -103,7 +103,7 @@ describe("a written `internal`", () => {
 
 test.each([
   ["expose minio.console 127.0.0.1:9000", ["k8s"]],
-  ["expose client 9091", ["helm"]],
+  ["authorization off; expose client 9091", ["helm"]],
   [
     "expose minio.console 127.0.0.2:9005; expose minio.api 127.0.0.1:9005",
     ["k8s", "helm", "operator"],
@@ -122,18 +122,24 @@ describe("two clusters", () => {
     cluster(body.replace("CONTEXT", `context ${other}`).replace("PORT", "19531"), "b standalone");
 
   test.each([
-    ["target k8s { CONTEXT; namespace n }", "error conflicting-objects"],
-    ["target k8s { CONTEXT; namespace n }; target helm { release r }", "error conflicting-objects"],
-    ["target k8s { CONTEXT; namespace n }; target helm { }", "warning conflicting-objects"],
+    ["target k8s { CONTEXT; namespace ns }", "error conflicting-objects"],
+    [
+      "target k8s { CONTEXT; namespace ns }; target helm { release r }",
+      "error conflicting-objects",
+    ],
+    ["target k8s { CONTEXT; namespace ns }; target helm { }", "warning conflicting-objects"],
     [`${login}; target k8s { CONTEXT; service node-port 30530 }`, "warning shared-public-address"],
     [
       `${login}; target k8s { CONTEXT; ingress "m.example.com" { tls secret t } }`,
       "error duplicate-public-host",
     ],
     ["target compose { CONTEXT }", "error duplicate-host-port"],
-    ["expose client PORT; target compose { CONTEXT; project p }", "error duplicate-project"],
     [
-      'expose client PORT; target compose { CONTEXT; data etcd "/etcd" }',
+      "expose client 127.0.0.1:PORT; target compose { CONTEXT; project p }",
+      "error duplicate-project",
+    ],
+    [
+      'expose client 127.0.0.1:PORT; target compose { CONTEXT; data etcd "/etcd" }',
       "error shared-data-folder",
     ],
   ])("with `%s` conflict only in one context", async (body, conflict) => {
@@ -143,18 +149,22 @@ describe("two clusters", () => {
 
   describe.each([
     ["duplicate-host-port", "note", "target compose { CONTEXT }"],
-    ["duplicate-project", "error", "expose client PORT; target compose { CONTEXT; project p }"],
+    [
+      "duplicate-project",
+      "error",
+      "expose client 127.0.0.1:PORT; target compose { CONTEXT; project p }",
+    ],
     [
       "shared-data-folder",
       "warning",
-      'expose client PORT; target compose { CONTEXT; data etcd "/etcd" }',
+      'expose client 127.0.0.1:PORT; target compose { CONTEXT; data etcd "/etcd" }',
     ],
     [
       "duplicate-host-name",
       "warning",
-      'expose client PORT; target compose { CONTEXT; join "app" { members all } }',
+      'expose client 127.0.0.1:PORT; target compose { CONTEXT; join "app" { members all } }',
     ],
-    ["conflicting-objects", "error", "target k8s { CONTEXT; namespace n }"],
+    ["conflicting-objects", "error", "target k8s { CONTEXT; namespace ns }"],
   ])("with the conflict %s", (code, whenUnsure, body) => {
     const text = pair(body, "one");
     const severities = async (...texts: string[]) =>
@@ -185,9 +195,9 @@ describe("two clusters", () => {
   });
 
   test("on two hosts may have the same name for their context", async () => {
-    expect(await problems(pair('host "PORT"; target k8s { CONTEXT; namespace n }', "one"))).toEqual(
-      [],
-    );
+    expect(
+      await problems(pair('host "PORT"; target k8s { CONTEXT; namespace ns }', "one")),
+    ).toEqual([]);
   });
 
   test.each([

@@ -1,5 +1,5 @@
 /** The examples of src/operate/apply/codes/data.ts. */
-import { program } from "../world.ts";
+import { minioImage, program } from "../world.ts";
 import { addCopy, down, type Example } from "./example.ts";
 
 const [compose, k8s, helm] = ["compose", "k8s", "helm"].map((target) => program(target));
@@ -9,7 +9,11 @@ const deletesClaims = { spec: { persistentVolumeClaimRetentionPolicy: { whenDele
 
 /** Lets the containers come from the checkout /other, which has these files, and the data in deploy/volumes. */
 function startInOtherCheckout(world, files): void {
-  world.clone(program("compose", "", { block: 'project shop; data all "./volumes"' }));
+  world.clone(
+    program("compose", 'allow foreign-project "ours"', {
+      block: 'project shop; data all "./volumes"',
+    }),
+  );
   for (const [path, text] of Object.entries(files)) world.host.writeFile(`/other/${path}`, text);
   world.docker.volumes.clear();
 
@@ -202,8 +206,8 @@ export const dataExamples: readonly Example[] = [
   },
   {
     code: "unstartable-store",
-    when: "the operator is 1.3.13",
-    program: program("operator"),
+    when: "the operator is 1.3.13, and the cluster file has MinIO's image",
+    program: program("operator", minioImage),
     prepare: ({ kubernetes }) =>
       kubernetes.put({
         apiVersion: "apps/v1",

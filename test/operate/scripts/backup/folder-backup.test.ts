@@ -448,7 +448,8 @@ describe("the checks and the lock", () => {
 });
 
 describe("a restore in a pair", () => {
-  const site = (name: string) => `host "${name}.example.com"; expose client 19530`;
+  const site = (name: string) =>
+    `host "${name}.example.com"; authorization off; expose client 19530`;
   async function withBackupOf(prefix: string) {
     const standby = `cluster spare standalone < milvus 2.6.27; ${site("spare")}; standby-of dev >`;
     const one = await machine(undefined, "standalone", site("dev"), standby);
