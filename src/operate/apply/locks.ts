@@ -3,8 +3,8 @@
 import { formatTime } from "../../base/host/machine.ts";
 import type { Inspected } from "../cluster/docker/objects.ts";
 import type { Procedure } from "../cluster/observations/observations.ts";
-import { adviseWayBack, nameProcedure } from "../cluster/procedures.ts";
 import type { Environment } from "../cluster/tools.ts";
+import { adviseOnUnfinished, nameProcedure } from "../cluster/unfinished.ts";
 import type { Refusal } from "./installer.ts";
 
 export const job = "apply";
@@ -71,19 +71,6 @@ export function labelProcess({ user }: Environment): Readonly<Record<string, str
   return {
     "milvusc.process": [processId, user.startOf(processId)].join(" "),
   };
-}
-
-/** Returns the sentences that say how an unfinished job can end. */
-export function adviseOnUnfinished(procedure: Procedure): readonly string[] {
-  const { finish: command } = procedure;
-  // A job on Kubernetes can store a sentence, because only a checkout with its change can finish it.
-  const finishing = command?.includes(" in a checkout ")
-    ? `finish it: ${command}`
-    : `run ${command ? `\`${command}\`` : "its script again"} to finish it`;
-  return [
-    `If it's still running, wait for it. Otherwise, ${finishing}.`,
-    ...adviseWayBack(procedure),
-  ];
 }
 
 /** `run` is what TAKE_OVER must name. */

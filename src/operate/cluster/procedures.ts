@@ -37,35 +37,6 @@ export function procedureInMarkers(
   };
 }
 
-function goesBack({ finish = "" }: Procedure): boolean {
-  return / --rollback\b| (?:rollback|cancel|back)$/.test(finish);
-}
-
-/** Returns the job as users know it. A rollback takes the lock under the name of the job that it undoes. */
-export function nameProcedure(procedure: Procedure): string {
-  const name = procedure.job.replace(/^move\b/, "migration");
-  return goesBack(procedure) ? `rollback of the ${name}` : name;
-}
-
-/** Returns the sentence that says how to give up an unfinished job, if there is a way. */
-export function adviseWayBack(procedure: Procedure): readonly string[] {
-  const { job, trace, isUnfinished } = procedure;
-  if (!isUnfinished || trace !== undefined || goesBack(procedure)) return [];
-
-  const command = "`milvusc apply --rollback`";
-  if (job.startsWith("move"))
-    return [
-      `To abandon it instead, run ${command}, which works until the new disks have the data.`,
-    ];
-  if (job.startsWith("rolling upgrade"))
-    return [
-      `Until a pod has started with the new version, you can also revert the cluster file and run ${command}.`,
-    ];
-  return job.startsWith("upgrade")
-    ? [`To go back instead, revert the cluster file and run ${command}.`]
-    : [];
-}
-
 function traced(job: string, trace: string, finish: string): Procedure {
   return { job, trace, finish, isUnfinished: true };
 }

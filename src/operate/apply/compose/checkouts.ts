@@ -16,7 +16,7 @@ import {
   nameServices,
   type Project,
 } from "../../cluster/docker/project.ts";
-import { adviseWayBack } from "../../cluster/procedures.ts";
+import { adviseWayBack } from "../../cluster/unfinished.ts";
 import type { Refusal } from "../installer.ts";
 import { listOwnSources, resolveFolder } from "../record/docker.ts";
 import { refuseForeignProject, refuseOtherRun } from "../record/renames.ts";

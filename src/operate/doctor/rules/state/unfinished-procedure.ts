@@ -1,6 +1,5 @@
 import type { Diagnostic } from "../../../../base/diagnostics/diagnostic.ts";
 import type { Procedure } from "../../../cluster/observations/observations.ts";
-import { adviseWayBack, nameProcedure } from "../../../cluster/procedures.ts";
 import {
   isServing,
   isStore,
@@ -8,6 +7,7 @@ import {
   type System,
   servesClients,
 } from "../../../cluster/system.ts";
+import { adviseWayBack, nameProcedure } from "../../../cluster/unfinished.ts";
 import { plainStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 
