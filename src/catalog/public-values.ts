@@ -73,8 +73,9 @@ const publicSections = /^(?:nodeSelector|matchLabels|selector|volumes|ports)$/;
  * The labels and annotations of Kubernetes, of the tools that install Milvus, and of milvusc. A hash of the
  * configuration would let somebody test guesses of its secrets.
  */
-const standardLabel =
-  /^(?:milvusc[./](?!config$)|(?:(?:app|pod-security)\.kubernetes\.io|helm\.sh|argocd\.argoproj\.io|[\w.]+\.fluxcd\.io)\/)/;
+const standardLabel = anyOf(String.raw`
+  milvusc[./](?!config$).* (?:(?:app|pod-security)\.kubernetes\.io|helm\.sh|argocd\.argoproj\.io)/.*
+  [\w.]+\.fluxcd\.io/.*`);
 
 /** Selectors and many annotations have a short word or a component's name, which a finding about them must show. */
 const labelWord =

@@ -51,7 +51,7 @@ export const line30: MilvusLine = {
   },
   // The image has had a non-root user since commit 7cb76515239, which is not in 2.6.19. Only this user and its group
   // may execute Milvus, which has mode 774: build/docker/milvus/ubuntu22.04/Dockerfile, milvus-io/milvus#46897.
-  // cmd/roles/roles.go @3.0.3, `NewRootCredentialVerifier`. Earlier patches get it too, so that they can roll to that one.
+  // cmd/roles/roles.go @3.0.3, `NewRootCredentialVerifier`. Earlier patches need it for a rolling upgrade.
   calls: [...line26.calls, { from: "datanode", to: "mixcoord", why: "verifies the root password" }],
   imageUser: { uid: 999, gid: 999 },
   features: {

@@ -119,6 +119,8 @@ test.each(["compose", "k8s"])(
       metadata: { name: "data-etcd-0", labels },
     });
     await world.stop();
-    expect(await world.diagnose()).toMatchObject({ status: "stopped", diagnostics: [] });
+    const diagnostics =
+      target === "compose" ? [{ code: "stopped-container", severity: "note" }] : [];
+    expect(await world.diagnose()).toMatchObject({ status: "stopped", diagnostics });
   },
 );

@@ -26,6 +26,7 @@ test.each(["compose", "k8s"])("every command finds the only folder, on %s", asyn
   expect((await world.logs()).exit).toBe(0);
   expect((await world.destroy(["--dry-run"])).exit).toBe(0);
   expect((await world.stop()).exit).toBe(0);
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
   expect(await stateOf(world)).toMatchObject({ components: [] });
   expect(Object.keys(world.host.files()).filter((path) => !path.startsWith("deploy/"))).toEqual([
     "cluster.mvs",

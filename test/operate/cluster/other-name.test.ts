@@ -7,7 +7,7 @@ test.each([true, false])(
   async (hasData) => {
     const world = new World(program("compose"));
     await world.apply();
-    await world.stop();
+    await world.destroy(["--yes"]);
     if (!hasData) world.docker.volumes.clear();
     world.docker.project = "staging";
     world.docker.run(["compose", "up"], { cwd: "deploy" });

@@ -105,7 +105,7 @@ function refuseOtherUpgrade(
     code: "unfinished-upgrade",
     reason: `the upgrade from Milvus ${from} to ${begun} is unfinished, and the cluster file now specifies ${to}`,
     remedy: [
-      `To finish it, set \`milvus ${begun}\` and run this command again. You can then upgrade to ${to} with a new copy.`,
+      `To finish it, set \`milvus ${begun}\` and run this command again. Then upgrade to ${to}.`,
       `To go back instead, set \`milvus ${from}\` and run \`${applyCommand(cluster, "--rollback")}\`.`,
     ],
   };
