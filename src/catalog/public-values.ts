@@ -70,12 +70,13 @@ const namedByUser = anyOf(String.raw`
 /** These sections have only labels of nodes and pods, or the mounts and ports of a container. */
 const publicSections = /^(?:nodeSelector|matchLabels|selector|volumes|ports)$/;
 /**
- * The labels and annotations of Kubernetes, of the tools that install Milvus, and of milvusc. A hash of the
- * configuration would let somebody test guesses of its secrets.
+ * The labels and annotations of Kubernetes, of the tools that install Milvus, of alerts and of milvusc. A hash
+ * of the configuration would let somebody test guesses of its secrets.
  */
 const standardLabel = anyOf(String.raw`
   milvusc[./](?!config$).* (?:(?:app|pod-security)\.kubernetes\.io|helm\.sh|argocd\.argoproj\.io)/.*
-  [\w.]+\.fluxcd\.io/.*`);
+  [\w.]+\.fluxcd\.io/.* kube-score/.* kubernetes\.io/metadata\.name external-dns\.alpha\.kubernetes\.io/hostname
+  release job-name summary description`);
 
 /** Selectors and many annotations have a short word or a component's name, which a finding about them must show. */
 const labelWord =
