@@ -18,10 +18,8 @@ export function adviseWayBack(procedure: Procedure): readonly string[] {
   if (!isUnfinished || trace !== undefined || goesBack(procedure)) return [];
 
   const command = "`milvusc apply --rollback`";
-  if (job.startsWith("move"))
-    return [
-      `To abandon it instead, run ${command}, which works until the new disks have the data.`,
-    ];
+  if (job === "move")
+    return [`To abandon it instead, run ${command}, which works until Milvus has switched disks.`];
   if (job.startsWith("rolling upgrade"))
     return [
       `Until a pod has started with the new version, you can also revert the cluster file and run ${command}.`,

@@ -69,9 +69,9 @@ describe("on Compose", () => {
   const origins = {
     here: { owner: "ours", file: "/work/deploy/compose.yaml" },
     "with -p": { owner: "renamed", file: "/work/deploy/compose.yaml", project: "staging" },
-    // Without Git, only a project name in the cluster file says that two folders are one cluster.
-    "in another checkout": {
-      owner: "ours",
+    // Without Git, nothing says that two folders are one cluster.
+    "in another folder with the same written project": {
+      owner: "foreign",
       file: "/other/deploy/compose.yaml",
       isCopy: true,
       block: "project shop",

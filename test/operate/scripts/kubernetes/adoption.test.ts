@@ -78,3 +78,13 @@ test(
     expect(rowsIn("etcd", 3)).toEqual(["etcd-0 rows", "etcd-0 rows", "etcd-0 rows"]);
   },
 );
+
+test("`apply --rollback` starts Milvus on Compose again", long, async () => {
+  const { team, folder } = await beforeAdoption();
+  team.cluster.podFault = () => ({ rows: "short" });
+  await team.run(folder, "milvusc apply --yes --move");
+  expect(team.docker.isRunning).toBe(false);
+
+  await team.succeed(folder, "milvusc apply --yes --rollback");
+  expect([team.docker.isRunning, team.lock]).toEqual([true, undefined]);
+});

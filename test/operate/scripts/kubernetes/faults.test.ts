@@ -27,6 +27,18 @@ test.each([
   team.expectRunning();
 });
 
+test(
+  "`apply --rollback` abandons a migration from a checkout without the change",
+  long,
+  async () => {
+    const { team, cluster, folder } = await prepared();
+    cluster.podFault = (task) => (task === "copy" ? { log: "" } : undefined);
+    expect((await team.run(folder, move)).status).toBe(1);
+    await team.succeed(await team.clone(program()), "milvusc apply --yes --rollback");
+    team.expectRunning();
+  },
+);
+
 test("a short copy into the new PVC: only this move can go on", long, async () => {
   const { team, cluster, folder } = await prepared();
   cluster.podFault = (_, pod) =>
