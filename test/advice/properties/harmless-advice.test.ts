@@ -91,7 +91,8 @@ test(
         const findings = await findingsOf(text);
         if (findings.some(isError)) return;
 
-        for (const finding of findings)
+        // The stated purpose of this fix is to publish the REST API on the client port's address.
+        for (const finding of findings.filter(({ code }) => code !== "unexposed-rest"))
           for (const fix of finding.fixes) {
             const after = applyFix({ text }, fix);
             if (fix.warning || finding.dataWarning || (await findingsOf(after)).some(isError))
