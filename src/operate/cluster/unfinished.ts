@@ -13,11 +13,13 @@ export function nameProcedure(procedure: Procedure): string {
 }
 
 /** Returns the sentence that says how to give up an unfinished job, if there is a way. */
-export function adviseWayBack(procedure: Procedure): readonly string[] {
+export function adviseWayBack(
+  procedure: Procedure,
+  command = "`milvusc apply --rollback`",
+): readonly string[] {
   const { job, trace, isUnfinished } = procedure;
   if (!isUnfinished || trace !== undefined || goesBack(procedure)) return [];
 
-  const command = "`milvusc apply --rollback`";
   if (job === "move")
     return [`To abandon it instead, run ${command}, which works until Milvus has switched disks.`];
   if (job.startsWith("rolling upgrade"))
@@ -29,8 +31,8 @@ export function adviseWayBack(procedure: Procedure): readonly string[] {
     : [];
 }
 
-/** Returns the sentences that say how an unfinished job can end. */
-export function adviseOnUnfinished(procedure: Procedure): readonly string[] {
+/** Returns the sentences that say how an unfinished job can end. `rollback` is that command for this cluster. */
+export function adviseOnUnfinished(procedure: Procedure, rollback?: string): readonly string[] {
   const { finish: command } = procedure;
   // A job on Kubernetes can store a sentence, because only a checkout with its change can finish it.
   const finishing = command?.includes(" in a checkout ")
@@ -38,6 +40,6 @@ export function adviseOnUnfinished(procedure: Procedure): readonly string[] {
     : `run ${command ? `\`${command}\`` : "its script again"} to finish it`;
   return [
     `If it's still running, wait for it. Otherwise, ${finishing}.`,
-    ...adviseWayBack(procedure),
+    ...adviseWayBack(procedure, rollback),
   ];
 }

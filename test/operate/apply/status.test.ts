@@ -297,4 +297,8 @@ test.each(["k8s", "helm", "operator"])("status names an unfinished job on %s", a
     finish: data.finish,
   });
   expect((await world.status()).output).toMatch(/--upgrade copy` to finish it.\n.*--rollback`.\n$/);
+  // Without the selection, the command could roll back another cluster.
+  expect((await world.status(["--cluster", "shop"])).output).toMatch(
+    /apply .*--cluster shop.* --rollback`/,
+  );
 });

@@ -32,7 +32,7 @@ export function renderStatus(status: Status, selection: Selection, style: Pretty
     listProblemLines(status).map(oneLine),
     alignColumns(listFacts(status)),
     status.procedure
-      ? adviseOnUnfinished(status.procedure).map(oneLine)
+      ? adviseOnUnfinished(status.procedure, command("apply", "--rollback")).map(oneLine)
       : [...advise(status, command), ...adviseOnRevert(status, command)],
   ];
   return `${paragraphs
