@@ -38,14 +38,14 @@ const hotfixes = {
   },
   k8s: ({ kubernetes }, { limit, image }) => {
     const containers = [limit ? withLimit(limit) : { image }];
-    kubernetes.patch("StatefulSet standalone", { spec: { template: { spec: { containers } } } });
+    kubernetes.patch("statefulset/standalone", { spec: { template: { spec: { containers } } } });
   },
   helm: ({ helm }, { limit, image }) =>
     helm.hotfix(
       limit ? { standalone: withLimit(limit) } : { image: { all: { tag: image.split(":")[1] } } },
     ),
   operator: ({ kubernetes }, { limit, image }) =>
-    kubernetes.patch("Milvus shop", {
+    kubernetes.patch("milvus/shop", {
       spec: { components: limit ? { standalone: withLimit(limit) } : { image } },
     }),
 };
@@ -202,7 +202,7 @@ describe.each(targets)("%s", (target) => {
   test("holds the lock while it changes things, and a second run is refused", async () => {
     const world = new World(program(target));
     const hasLock = () =>
-      world.kubernetes.objects.has("ConfigMap milvusc-lock-shop") ||
+      world.kubernetes.objects.has("configmap/milvusc-lock-shop") ||
       !!world.docker.named("shop-milvusc-lock");
     const unlocked = [];
     world.fault = (call) =>
@@ -316,7 +316,7 @@ test("what has left the files is named, and removed", async () => {
   world.edit(program("k8s"));
   const { exit, output } = await world.apply();
   expect(output).toContain("+ kubectl --namespace shop delete deployment/attu");
-  expect([exit, world.kubernetes.objects.has("Deployment attu")]).toEqual([0, false]);
+  expect([exit, world.kubernetes.objects.has("deployment/attu")]).toEqual([0, false]);
 });
 
 test.each([
@@ -334,13 +334,13 @@ test.each([
     world.edit(program(target, "storage etcd { disk 30Gi }"));
     world.fault = (call) => (call.includes("--cascade=orphan") ? "killed" : undefined);
     expect((await world.apply()).exit).toBe(1);
-    expect(world.kubernetes.objects.has(`StatefulSet ${name}`)).toBe(false);
+    expect(world.kubernetes.objects.has(`statefulset/${name}`)).toBe(false);
 
     world.fault = () => undefined;
     const { exit, said } = await world.apply();
     expect(exit, said).toBe(0);
     const readSize = (claim) =>
-      world.kubernetes.objects.get(`PersistentVolumeClaim ${claim}`).spec.resources.requests
+      world.kubernetes.objects.get(`persistentvolumeclaim/${claim}`).spec.resources.requests
         .storage;
     expect(claims.map(readSize)).toEqual(["30Gi", "10Gi"]);
     expect((await world.apply()).steps).toEqual([]);
@@ -373,14 +373,14 @@ test("manifests: after an `allow`, the record of the data check must be deleted,
   const world = await installed(program("k8s"));
   world.clone(program("k8s", 'config { minio.bucketName other }; allow data-left-behind "copied"'));
   await expectRefusal(world, /\n {4}kubectl --namespace shop delete configmap data-check\n/);
-  world.kubernetes.remove("ConfigMap data-check");
+  world.kubernetes.remove("configmap/data-check");
   expect((await world.apply()).exit).toBe(0);
 });
 
 test("Helm: what kubectl has changed in the release is shown, and a newer image is refused", async () => {
   const world = await installed(program("helm", memory, { version: "2.6.26" }));
   const change = (container) =>
-    world.kubernetes.patch("Deployment shop-milvus-standalone", {
+    world.kubernetes.patch("deployment/shop-milvus-standalone", {
       spec: { template: { spec: { containers: [container] } } },
     });
   change(withLimit("8Gi"));
@@ -458,7 +458,7 @@ describe("a first installation that never started", () => {
     world.helm.run(["upgrade", "--install", "shop", "milvus.tgz", "-f", "values.yaml"], {
       cwd: "deploy",
     });
-    world.kubernetes.remove("Pod shop-etcd-0");
+    world.kubernetes.remove("pod/shop-etcd-0");
     world.pass(600);
     const { exit, steps } = await world.apply(short);
     expect(steps[0]).toMatch(
@@ -470,7 +470,7 @@ describe("a first installation that never started", () => {
   const claim =
     (creationTimestamp, spec = {}) =>
     (world) =>
-      world.kubernetes.objects.set("PersistentVolumeClaim export-shop-minio-0", {
+      world.kubernetes.objects.set("persistentvolumeclaim/export-shop-minio-0", {
         kind: "PersistentVolumeClaim",
         metadata: {
           name: "export-shop-minio-0",
@@ -487,7 +487,7 @@ describe("a first installation that never started", () => {
       "the proxy has been available",
       ({ kubernetes, time }) => {
         kubernetes.objects.get(
-          "Deployment shop-milvus-proxy",
+          "deployment/shop-milvus-proxy",
         ).status.conditions[0].lastTransitionTime = new Date(time * 1000).toISOString();
       },
     ],
@@ -495,7 +495,7 @@ describe("a first installation that never started", () => {
       "the proxy was created again",
       (world) => {
         world.pass(600);
-        world.kubernetes.objects.get("Deployment shop-milvus-proxy").metadata.creationTimestamp =
+        world.kubernetes.objects.get("deployment/shop-milvus-proxy").metadata.creationTimestamp =
           world.now();
       },
     ],
@@ -518,7 +518,7 @@ describe("the objects beside a release", () => {
   test("a route without a mark goes, also if the same edit renames the chart's objects", async () => {
     const block = 'gateway "a.example.com" { parent edge }';
     const world = await installed(program("helm", "authorization off", { block }));
-    const [route] = world.kubernetes.ofKind("GRPCRoute");
+    const [route] = world.kubernetes.all("grpcroute");
     route.metadata.annotations = {};
 
     world.edit(program("helm", "", { block: "fullname-override renamed" }));

@@ -51,7 +51,7 @@ function forgetRelease({ docker, kubernetes }: World, release?: string): void {
 
   for (const labels of docker.volumes.values())
     if (labels["milvusc.record"]) labels["milvusc.content"] = strip(labels["milvusc.content"]);
-  const record = kubernetes.objects.get("ConfigMap milvusc-record-shop");
+  const record = kubernetes.objects.get("configmap/milvusc-record-shop");
   if (record) record.data.record = strip(record.data.record);
 }
 

@@ -23,7 +23,7 @@ const errorsOf = async (world) =>
 const ago = (world, seconds) => new Date((world.time - seconds) * 1000).toISOString();
 
 describe("on Kubernetes", () => {
-  const podOf = (world, name = "standalone-0") => world.kubernetes.objects.get(`Pod ${name}`);
+  const podOf = (world, name = "standalone-0") => world.kubernetes.objects.get(`pod/${name}`);
 
   /** Makes Milvus' pod unready, with this status of its container. */
   function disturb(world, status, conditions = [], since = 30) {
@@ -84,7 +84,7 @@ describe("on Kubernetes", () => {
       "stopped-container",
       (world) => Object.assign(podOf(world).metadata, { deletionTimestamp: ago(world, 600) }),
     ],
-    ["missing", "stopped-container", (world) => world.kubernetes.remove("Pod standalone-0")],
+    ["missing", "stopped-container", (world) => world.kubernetes.remove("pod/standalone-0")],
   ])("status reports %s, and doctor %s", async (problem, finding, prepare) => {
     const world = await install("k8s");
     prepare(world);
@@ -121,13 +121,13 @@ describe("on Kubernetes", () => {
   test("a cluster that was scaled to zero isn't stopped until its pods are gone", async () => {
     const world = await install("k8s");
     const { kubernetes } = world;
-    for (const { spec } of kubernetes.ofKind("StatefulSet", "Deployment")) spec.replicas = 0;
+    for (const { spec } of kubernetes.all("statefulset", "deployment")) spec.replicas = 0;
     expect((await readStatus(world)).state).toBe("unhealthy");
 
-    for (const pod of kubernetes.ofKind("Pod")) pod.metadata.deletionTimestamp = ago(world, -20);
+    for (const pod of kubernetes.all("pod")) pod.metadata.deletionTimestamp = ago(world, -20);
     expect((await readStatus(world)).codes).toContain("leaving");
 
-    for (const pod of kubernetes.ofKind("Pod")) kubernetes.remove(`Pod ${pod.metadata.name}`);
+    for (const pod of kubernetes.all("pod")) kubernetes.remove(`pod/${pod.metadata.name}`);
     expect((await readStatus(world)).state).toBe("stopped");
   });
 
@@ -152,7 +152,7 @@ describe("on Kubernetes", () => {
       reason: "Terminated",
       conditions: [{ type: "Ready", status: "False" }],
     };
-    world.kubernetes.objects.set("Pod proxy-old", ended);
+    world.kubernetes.objects.set("pod/proxy-old", ended);
 
     expect(await readStatus(world)).toMatchObject({ state: "running", codes: [] });
     expect(await errorsOf(world)).toEqual([]);
@@ -160,9 +160,9 @@ describe("on Kubernetes", () => {
 
   test("a pod that a quota refuses is missing at once, with the reason", async () => {
     const world = await install("k8s", "", { mode: "distributed" });
-    const proxy = world.kubernetes.objects.get("Deployment proxy");
+    const proxy = world.kubernetes.objects.get("deployment/proxy");
     proxy.metadata.creationTimestamp = world.now();
-    world.kubernetes.remove("Pod proxy-0");
+    world.kubernetes.remove("pod/proxy-0");
     expect((await readStatus(world)).state).toBe("starting");
 
     proxy.status.conditions = [
@@ -174,7 +174,7 @@ describe("on Kubernetes", () => {
 
   test("pods without their StatefulSet still run, and `stop` says so before it changes anything", async () => {
     const world = await install("k8s", "storage etcd(3), minio");
-    world.kubernetes.remove("StatefulSet etcd");
+    world.kubernetes.remove("statefulset/etcd");
     for (const index of [0, 1, 2]) podOf(world, `etcd-${index}`).metadata.ownerReferences = [];
 
     const status = await readStatus(world);
@@ -185,17 +185,17 @@ describe("on Kubernetes", () => {
       errors: expect.stringContaining("etcd-0, etcd-1 and etcd-2"),
     });
 
-    world.kubernetes.remove("Pod etcd-1");
+    world.kubernetes.remove("pod/etcd-1");
     expect((await readStatus(world)).codes).toContain("missing");
   });
 
   test("the operator's start ends after a time limit", async () => {
     const world = await install("operator");
-    world.kubernetes.remove("Deployment shop-milvus-standalone");
-    world.kubernetes.remove("Pod shop-milvus-standalone-0");
+    world.kubernetes.remove("deployment/shop-milvus-standalone");
+    world.kubernetes.remove("pod/shop-milvus-standalone-0");
     expect((await readStatus(world)).state).toBe("unhealthy");
 
-    world.kubernetes.objects.get("Milvus shop").metadata.creationTimestamp = world.now();
+    world.kubernetes.objects.get("milvus/shop").metadata.creationTimestamp = world.now();
     expect((await readStatus(world)).state).toBe("starting");
   });
 });

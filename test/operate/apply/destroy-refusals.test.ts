@@ -46,7 +46,7 @@ test("a release stays if Helm would delete a PVC with it", async () => {
 
 test("a resource stays if the operator would delete its PVCs with it", async () => {
   const world = await install("operator");
-  world.kubernetes.patch("Milvus shop", {
+  world.kubernetes.patch("milvus/shop", {
     spec: { dependencies: { etcd: { inCluster: { pvcDeletion: true } } } },
   });
   await expectRefusal(world, "deleted-claim");

@@ -65,7 +65,7 @@ const surroundings = {
     ];
   },
   operator({ kubernetes }) {
-    const { uid } = kubernetes.objects.get("Milvus shop").metadata;
+    const { uid } = kubernetes.objects.get("milvus/shop").metadata;
     const ownerReferences = [{ kind: "Milvus", name: "shop", uid }];
     return [
       operator("1.3.8"),
@@ -118,7 +118,7 @@ test("it ends with the command that starts this cluster again", async () => {
 test("it removes nothing if the cluster has changed before it has the lock", async () => {
   const world = installed.k8s.copy();
   world.fault = (call) => {
-    if (call.includes(" create -f")) world.kubernetes.objects.delete("Service etcd");
+    if (call.includes(" create -f")) world.kubernetes.objects.delete("service/etcd");
   };
   const { changed, errors } = await world.destroy(["--yes"]);
   expect(changed).toEqual([]);
@@ -235,7 +235,7 @@ describe("the operator's object store", () => {
   test("is started again with its image", async () => {
     const world = installed.operator.copy();
     world.kubernetes.put(operator("1.3.13"));
-    world.kubernetes.patch("Deployment shop-minio", { spec: { replicas: 0 } });
+    world.kubernetes.patch("deployment/shop-minio", { spec: { replicas: 0 } });
     expect((await world.apply(["--dry-run"])).output).toContain(
       "scale deployment/shop-minio --replicas=1",
     );
@@ -274,7 +274,7 @@ describe("a PVC that is mounted", () => {
 
   test("by our own pod is offered for deletion", async () => {
     const world = installed.k8s.copy();
-    world.kubernetes.patch("Pod etcd-0", { spec: { volumes: spec.template.spec.volumes } });
+    world.kubernetes.patch("pod/etcd-0", { spec: { volumes: spec.template.spec.volumes } });
     expect((await world.destroy(["--dry-run"])).output).toContain(deletion);
   });
 });

@@ -20,7 +20,7 @@ test("a workload that a finalizer holds is awaited, and created again", async ()
   const world = new World(program("k8s"));
   await world.apply();
   const metadata = { finalizers: ["a.test/cleanup"], deletionTimestamp: world.now() };
-  world.kubernetes.patch("StatefulSet etcd", { metadata });
+  world.kubernetes.patch("statefulset/etcd", { metadata });
 
   const { exit, errors } = await world.apply(["--yes", "--timeout=5s"]);
   expect(exit).not.toBe(0);
@@ -32,7 +32,7 @@ test("a workload that a finalizer holds is awaited, and created again", async ()
     world.fault = () => undefined;
   };
   expect((await world.apply()).exit).toBe(0);
-  expect(world.kubernetes.objects.get("StatefulSet etcd").metadata.finalizers).toBeUndefined();
+  expect(world.kubernetes.objects.get("statefulset/etcd").metadata.finalizers).toBeUndefined();
 });
 
 /** `answer` gets each call of kubectl with its input, and returns an error or nothing. */

@@ -1,7 +1,7 @@
 /** Helm in memory, with a chart that has what matters of the real one: only an installation sets the stores up. */
 import { parse, stringify } from "yaml";
 import { contentHash } from "../../../src/base/text/hash.ts";
-import { merge, titleOf } from "./kubernetes.ts";
+import { keyOf, merge } from "../../support/kubernetes/server.ts";
 
 const annotations = {
   "meta.helm.sh/release-name": "shop",
@@ -140,15 +140,15 @@ export class Helm {
     kubernetes.hasNamespace = true;
 
     for (const object of fault ? objects.slice(0, -1) : objects) {
-      const old = earlier.findLast((candidate) => titleOf(candidate) === titleOf(object));
+      const old = earlier.findLast((candidate) => keyOf(candidate) === keyOf(object));
       const removed = merge(
-        earlier.find((candidate) => titleOf(candidate) === titleOf(object)),
+        earlier.find((candidate) => keyOf(candidate) === keyOf(object)),
         old ?? {},
       );
-      kubernetes.put(merge(kubernetes.objects.get(titleOf(object)), object, removed));
+      kubernetes.put(merge(kubernetes.objects.get(keyOf(object)), object, removed));
     }
-    for (const title of fault ? [] : earlier.map(titleOf))
-      if (!objects.map(titleOf).includes(title)) kubernetes.remove(title);
+    for (const key of fault ? [] : earlier.map(keyOf))
+      if (!objects.map(keyOf).includes(key)) kubernetes.remove(key);
     if (status === "deployed") for (const revision of this.history) revision.status = "superseded";
     record.status = status;
     if (status.startsWith("pending"))
@@ -161,8 +161,8 @@ export class Helm {
   uninstall(keepsHistory = false) {
     const { kubernetes } = this.world;
     const last = this.history.at(-1);
-    for (const object of [...(last?.objects ?? []), ...kubernetes.ofKind("Pod")])
-      kubernetes.remove(titleOf(object));
+    for (const object of [...(last?.objects ?? []), ...kubernetes.all("pod")])
+      kubernetes.remove(keyOf(object));
     if (keepsHistory) last.status = "uninstalled";
     else this.history = [];
   }
@@ -173,7 +173,7 @@ export class Helm {
     this.history = this.history.filter(
       ({ status, revision }) =>
         !status.startsWith("pending") ||
-        this.world.kubernetes.objects.has(`Secret sh.helm.release.v1.shop.v${revision}`),
+        this.world.kubernetes.objects.has(`secret/sh.helm.release.v1.shop.v${revision}`),
     );
 
     // As Helm did before helm/helm#11569.

@@ -84,7 +84,7 @@ test.each([
 test("the saved state of a newer release is not overwritten", async () => {
   const world = new World(program("k8s"));
   await world.apply();
-  const { data } = world.kubernetes.objects.get("ConfigMap milvusc-record-shop");
+  const { data } = world.kubernetes.objects.get("configmap/milvusc-record-shop");
   data.record = JSON.stringify({ ...JSON.parse(data.record), writtenBy: "99.0.0" });
   world.edit(program("k8s", "standalone { memory 4Gi }"));
 

@@ -1,26 +1,10 @@
-/** kubectl and one namespace in memory. A failure is thrown as the text that kubectl prints. */
+/** The controllers for the tests of `apply`. They act as time passes, and a rollout can fail. */
 
-import { parse, parseAllDocuments, stringify } from "yaml";
-import { emittedResources } from "../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
+import { kubectl } from "../../support/kubernetes/kubectl.ts";
+import { ApiServer, keyOf, refuse } from "../../support/kubernetes/server.ts";
 
-export const titleOf = ({ kind, metadata }) => `${kind} ${metadata.name}`;
-export const documentsOf = (text) => parseAllDocuments(text).map((document) => document.toJS());
-
-const lastApplied = "kubectl.kubernetes.io/last-applied-configuration";
-const isMap = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
-
-/** As `kubectl apply`: what only `earlier` has is removed, and containers are merged by name. */
-export function merge(live, patch, earlier = {}) {
-  if (!isMap(patch)) return patch;
-  const result = { ...live };
-  for (const key of Object.keys(earlier ?? {})) if (!(key in patch)) delete result[key];
-  for (const [key, value] of Object.entries(patch))
-    result[key] =
-      key === "containers"
-        ? value.map((item, index) => merge(result[key]?.[index], item, earlier?.[key]?.[index]))
-        : merge(result[key], value, earlier?.[key]);
-  return result;
-}
+/** A test may name an object as milvusc prints it, such as `StatefulSet etcd`. */
+const toKey = (name) => name.replace(/^(\w+) /, (_, kind) => `${kind.toLowerCase()}/`);
 
 /** It runs in another namespace. */
 const operator = {
@@ -30,17 +14,17 @@ const operator = {
   spec: { template: { spec: { containers: [] } } },
 };
 
-export class Kubernetes {
-  objects = new Map();
+export class Kubernetes extends ApiServer {
+  context = "lab";
   hasNamespace = false;
   hasOperator = true;
   hasEtcdData = false;
   isQueueSetUp = false;
   /** No node takes a pod of Milvus, as during a drain. */
   isDrained = false;
-  version = 0;
 
   constructor(world) {
+    super();
     this.world = world;
   }
 
@@ -48,65 +32,41 @@ export class Kubernetes {
   state() {
     const objects = [...this.objects.values()]
       .filter(({ kind }) => kind !== "Pod" && kind !== "Job")
-      .map((object) => [titleOf(object), object.spec, object.data, object.status?.readyReplicas])
+      .map((object) => [keyOf(object), object.spec, object.data, object.status?.readyReplicas])
       .map((fields) => JSON.stringify(fields).replace('"existing"', '"new"'));
     return [this.isQueueSetUp, ...objects.sort()];
   }
 
-  /** Stores an object with some of the defaults of a server. */
-  put(object) {
-    const title = titleOf(object);
-    const old = this.objects.get(title);
-    const next = JSON.parse(JSON.stringify({ apiVersion: "v1", ...object }));
-    if (/^(?:Deployment|StatefulSet)$/.test(next.kind)) {
-      next.spec = merge(
-        { replicas: 1, template: { spec: { dnsPolicy: "ClusterFirst" } } },
-        next.spec,
-      );
-      for (const container of next.spec.template.spec.containers)
-        container.imagePullPolicy ??= "IfNotPresent";
-    }
-    const isSameSpec = JSON.stringify(old?.spec) === JSON.stringify(next.spec);
-    if (old?.kind === "Job" && !isSameSpec) throw "field is immutable";
-    if (old?.immutable && JSON.stringify(old.data) !== JSON.stringify(next.data))
-      throw "is immutable";
-    if (JSON.stringify(old) === JSON.stringify(next)) return;
+  now() {
+    return this.world.now();
+  }
 
-    Object.assign(next.metadata, {
-      uid: old?.metadata.uid ?? `uid-${this.version}`,
-      creationTimestamp: old?.metadata.creationTimestamp ?? this.world.now(),
-      generation: (old?.metadata.generation ?? 0) + (old && isSameSpec ? 0 : 1),
-      resourceVersion: String(++this.version),
-    });
-    if (next.kind === "Deployment")
-      next.status ??= {
-        conditions: [{ type: "Available", status: "False", lastTransitionTime: this.world.now() }],
+  onChange(object) {
+    this.world.changed.push(`${object.kind} ${object.metadata.name}`);
+    if (object.kind === "Deployment")
+      object.status ??= {
+        conditions: [{ type: "Available", status: "False", lastTransitionTime: this.now() }],
       };
-    this.objects.set(title, next);
-    this.world.changed.push(title);
   }
 
-  patch(title, fields) {
-    if (!this.objects.has(title)) throw `${title} not found`;
-    this.put(merge(this.objects.get(title), fields));
+  /** Deletes an object if it exists, without its pods and despite its finalizers. */
+  remove(name) {
+    const object = this.objects.get(toKey(name));
+    if (this.objects.delete(toKey(name))) this.onChange(object);
   }
 
-  remove(title) {
-    if (this.objects.delete(title)) this.world.changed.push(title);
+  patch(name, ...change) {
+    return super.patch(toKey(name), ...change);
   }
 
-  ofKind(...kinds) {
-    return [...this.objects.values()].filter(({ kind }) => kinds.includes(kind));
-  }
-
-  /** The controllers. No node has a label, and Milvus needs etcd. */
+  /** No node has a label, and Milvus needs etcd. */
   reconcile() {
-    for (const resource of this.ofKind("Milvus")) this.#operate(resource);
-    for (const job of this.ofKind("Job").filter(({ spec }) => !spec.template.spec.nodeSelector)) {
+    for (const resource of this.all("milvus")) this.#operate(resource);
+    for (const job of this.all("job").filter(({ spec }) => !spec.template.spec.nodeSelector)) {
       job.status = { conditions: [{ type: "Complete", status: "True" }] };
       this.isQueueSetUp = true;
     }
-    for (const workload of [...this.ofKind("StatefulSet"), ...this.ofKind("Deployment")])
+    for (const workload of [...this.all("statefulset"), ...this.all("deployment")])
       this.#rollOut(workload);
   }
 
@@ -135,8 +95,8 @@ export class Kubernetes {
   #rollOut(workload) {
     const { kind, metadata, spec } = workload;
     const revision = JSON.stringify(spec.template);
-    const title = `Pod ${metadata.name}-0`;
-    const old = this.objects.get(title);
+    const key = `pod/${metadata.name}-0`;
+    const old = this.objects.get(key);
     // A StatefulSet does not replace a pod that is not ready.
     const isStuck = kind === "StatefulSet" && old && old.status.conditions[0].status !== "True";
     const template = isStuck
@@ -151,7 +111,7 @@ export class Kubernetes {
       container.env?.some(({ value }) => value === "existing") && !this.hasEtcdData;
     const lacksEtcd =
       /milvus:/.test(container.image) &&
-      this.ofKind("StatefulSet").some(
+      this.all("statefulset").some(
         (set) => /etcd/.test(set.metadata.name) && !set.status?.readyReplicas,
       );
     const isReady = !isPending && !waitsForCluster && !lacksEtcd;
@@ -166,7 +126,7 @@ export class Kubernetes {
       reason: "Unschedulable",
       message: "0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector.",
     };
-    this.objects.set(title, {
+    this.objects.set(key, {
       apiVersion: "v1",
       kind: "Pod",
       metadata: {
@@ -215,147 +175,29 @@ export class Kubernetes {
 
   /** The other members of a store do as the first does. */
   #copyFirstPod({ metadata, spec }) {
-    const titleAt = (index) => `Pod ${metadata.name}-${index}`;
-    for (let index = 1; index < spec.replicas || this.objects.has(titleAt(index)); index++) {
-      const pod = structuredClone(this.objects.get(titleAt(0)));
+    const keyAt = (index) => `pod/${metadata.name}-${index}`;
+    for (let index = 1; index < spec.replicas || this.objects.has(keyAt(index)); index++) {
+      const pod = structuredClone(this.objects.get(keyAt(0)));
       pod.metadata.name = `${metadata.name}-${index}`;
       pod.metadata.uid += `-${index}`;
 
-      if (index < spec.replicas) this.objects.set(titleAt(index), pod);
-      else this.objects.delete(titleAt(index));
+      if (index < spec.replicas) this.objects.set(keyAt(index), pod);
+      else this.objects.delete(keyAt(index));
     }
   }
 
-  run(all, { input, cwd, fault }) {
-    const words = all.filter(
-      (word, index) => !word.startsWith("--namespace") && all[index - 1] !== "--namespace",
-    );
-    const [verb, first, ...rest] = words;
-    const after = (option) => words[words.indexOf(option) + 1];
-    const read = (path) => (path === "-" ? input : this.world.read(cwd, path));
-
-    if (verb === "config") return JSON.stringify({ "current-context": "lab" });
-    if (verb === "api-resources") return emittedResources.join("\n");
-    if (verb === "apply" && words.includes("--dry-run=server"))
-      return JSON.stringify({ items: JSON.parse(input).items.map((item) => this.#merged(item)) });
-    if (words.includes("--dry-run=server")) return "";
-    if (verb === "delete" && first === "-f") return this.#delete(JSON.parse(input).items, words);
-    if (verb === "logs") return "";
-    if (verb === "exec") throw 'cannot create resource "pods/exec"';
-    if (verb === "get" && first.startsWith("configmap/"))
-      return this.#find([{ kind: "ConfigMap", metadata: { name: first.split("/")[1] } }]);
-    if (verb === "get")
-      return first === "-f" ? this.#find(JSON.parse(input).items) : this.#list(first, rest);
-    if (verb === "create" && JSON.parse(input).kind === "Namespace") {
-      this.hasNamespace = true;
-      return "";
-    }
-    if (verb === "create" || verb === "replace") return this.#write(JSON.parse(input), verb);
-    if (verb === "annotate" && first.startsWith("secret/")) {
-      const annotations = Object.fromEntries([rest[0].split("=")]);
-      return this.patch(`Secret ${first.split("/")[1]}`, { metadata: { annotations } });
-    }
-    if (verb === "patch" && first === "--local")
-      return stringify(merge(parse(read(after("-f"))), parse(read(after("--patch-file")))));
-    if (verb === "patch" && first.startsWith("persistentvolumeclaim/")) {
-      const requests = { storage: JSON.parse(after("-p")).at(-1).value };
-      return this.patch(`PersistentVolumeClaim ${first.split("/")[1]}`, {
-        spec: { resources: { requests } },
-      });
-    }
-    if (verb === "patch") {
-      for (const name of rest.slice(0, -2))
-        this.patch(`Deployment ${name}`, JSON.parse(after("-p")));
-      return "";
-    }
-    if (verb === "delete") {
-      for (const object of this.#ofResource(first))
-        if (rest.includes(object.metadata.name)) this.remove(titleOf(object));
-      return "";
-    }
-    if (words.includes("--create-annotation") && JSON.parse(input).kind === "StatefulSet")
-      return this.patch(titleOf(JSON.parse(input)), {
-        metadata: { annotations: { [lastApplied]: input } },
-      });
-    if (verb !== "apply") throw new Error(`kubectl ${all.join(" ")}`);
-
-    const paths = first === "-k" ? parse(read("kustomization.yaml")).resources : [after("-f")];
-    const objects = paths.flatMap((path) => documentsOf(read(path)));
-    for (const object of fault ? objects.slice(0, objects.length / 2) : objects) this.apply(object);
-    return "";
-  }
-
-  apply(object) {
-    this.put(this.#merged(object));
-  }
-
-  #delete(items, options) {
-    for (const object of items.flatMap((item) => this.objects.get(titleOf(item)) ?? [])) {
-      if (object.metadata.finalizers?.length > 0) {
-        object.metadata.deletionTimestamp = this.world.now();
-        continue;
-      }
-      this.remove(titleOf(object));
-      if (options.includes("--cascade=orphan")) continue;
-
-      const isOwned = ({ metadata }) =>
-        metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid);
-      this.#delete([...this.objects.values()].filter(isOwned), options);
-    }
-  }
-
-  #merged(object) {
-    if (object.kind === "Namespace") delete object.metadata.namespace;
-    const live = this.objects.get(titleOf(object));
-    const next = merge(live, object, JSON.parse(live?.metadata.annotations?.[lastApplied] ?? "{}"));
-    return merge(next, { metadata: { annotations: { [lastApplied]: JSON.stringify(object) } } });
-  }
-
-  #write(object, verb) {
-    const live = this.objects.get(titleOf(object));
-    if (!this.hasNamespace) throw 'Error from server (NotFound): namespaces "shop" not found';
-    if (verb === "create" && live) throw "Error from server (AlreadyExists)";
-    if (verb === "replace" && live?.metadata.resourceVersion !== object.metadata.resourceVersion)
-      throw "Error from server (Conflict)";
-    this.put(object);
-  }
-
-  #find(items) {
-    if (!this.hasOperator && items.some(({ kind }) => kind === "Milvus"))
-      throw 'no matches for kind "Milvus"';
-    const live = items.flatMap((item) => this.objects.get(titleOf(item)) ?? []);
-    return live.length === 0 ? "" : JSON.stringify(items.length === 1 ? live[0] : { items: live });
-  }
-
-  #ofResource(resources) {
-    const names = resources.split(",").map((name) =>
-      name
-        .split(".")[0]
-        .replace(/ies$/, "y")
-        .replace(/(?<=ss)es$|(?<!s)s$/, ""),
-    );
-    return [...this.objects.values()].filter(({ kind }) => names.includes(kind.toLowerCase()));
-  }
-
-  #list(resources, options) {
-    const asksForOperator = [
-      "--all-namespaces",
-      "--selector=app.kubernetes.io/name=milvus-operator",
-    ];
-    if (asksForOperator.every((option) => options.includes(option)))
+  run(words, { input, cwd, fault }) {
+    const has = (word) => words.includes(word);
+    if (has("--all-namespaces") && has("--selector=app.kubernetes.io/name=milvus-operator"))
       return JSON.stringify({ items: this.hasOperator ? [operator] : [] });
+    if (has("get") && !this.hasOperator && input?.includes('"kind":"Milvus"'))
+      throw 'no matches for kind "Milvus"';
 
-    const terms =
-      options
-        .find((word) => word.startsWith("--selector="))
-        ?.slice(11)
-        .split(",") ?? [];
-    const matches = ({ metadata: { labels = {} } }) =>
-      terms
-        .map((term) => term.split("="))
-        .every(([key, value = labels[key] ?? ""]) => labels[key] === value);
-    const names = resources === "secrets" && options.includes("--") ? options : undefined;
-    const isNamed = ({ metadata }) => names?.includes(metadata.name) ?? true;
-    return JSON.stringify({ items: this.#ofResource(resources).filter(matches).filter(isNamed) });
+    if (has("create") && !has("--dry-run=server")) {
+      this.hasNamespace ||= JSON.parse(input).kind === "Namespace";
+      if (JSON.parse(input).kind === "Namespace") return "";
+      if (!this.hasNamespace) refuse("NotFound", 'namespaces "shop" not found');
+    }
+    return kubectl(this, words, (path) => this.world.read(cwd, path), input, fault !== undefined);
   }
 }

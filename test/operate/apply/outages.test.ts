@@ -62,7 +62,7 @@ test("a rewritten Secret that cannot be compared with the pod is refused", async
 
 test("a plan without steps warns of a changed Secret, and shows none of its values", async () => {
   const world = await setUp({ installed: withStoreSecret() });
-  const old = atob(world.kubernetes.objects.get("Secret store").data.secretkey);
+  const old = atob(world.kubernetes.objects.get("secret/store").data.secretkey);
   rewriteSecret(world, { secretkey: btoa("rotated-Password-1") });
 
   const result = await plan(world);

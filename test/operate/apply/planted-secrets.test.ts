@@ -67,13 +67,13 @@ function readState({ docker, kubernetes }: World) {
   const volumes = [...docker.volumes].filter(([name]) => name.includes("milvusc"));
   const parts = volumes.filter(([name]) => name.includes("milvusc-revisions"));
   const maps = kubernetes
-    .ofKind("ConfigMap")
+    .all("configmap")
     .filter(({ metadata }) => metadata.name.startsWith("milvusc"));
   return {
     open: [volumes.filter((volume) => !parts.includes(volume)), maps.map(({ data }) => data)],
     packed:
       parts.map(([, labels]) => labels["milvusc.archive"]).join("") ||
-      kubernetes.objects.get("Secret milvusc-revisions-shop")?.data.revisions,
+      kubernetes.objects.get("secret/milvusc-revisions-shop")?.data.revisions,
   };
 }
 

@@ -50,7 +50,7 @@ function addNeighbours(world) {
     });
   world.kubernetes.reconcile();
   // Its pod is now Pending and outdated, like one of ours that would be replaced.
-  world.kubernetes.patch("StatefulSet neighbour-statefulset", {
+  world.kubernetes.patch("statefulset/neighbour-statefulset", {
     spec: { template: { metadata: { annotations: { a: "b" } } } },
   });
   world.docker.add("neighbour", {

@@ -10,7 +10,7 @@ import { lastAppliedOf } from "../../../src/operate/cluster/kubernetes/objects.t
 import { headingOf, linesWith } from "../../support/printed.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
-const recordTitle = "ConfigMap milvusc-record-shop";
+const recordTitle = "configmap/milvusc-record-shop";
 const findVolume = ({ docker }) => [...docker.volumes.keys()].find((name) => /-record-/.test(name));
 
 function readRecord(world) {
@@ -56,7 +56,7 @@ function stop(world) {
   const { kubernetes, helm, docker } = world;
   [docker.containers, helm.history] = [[], []];
   for (const title of kubernetes.objects.keys())
-    if (!/^Persistent|^Namespace|milvusc-record|^ConfigMap data-check$/.test(title))
+    if (!/^persistent|^namespace|milvusc-record|^configmap.data-check$/.test(title))
       kubernetes.remove(title);
   return world;
 }
@@ -66,7 +66,7 @@ function deleteData(world) {
   for (const name of docker.volumes.keys())
     if (name.startsWith("shop_")) docker.volumes.delete(name);
   for (const title of kubernetes.objects.keys())
-    if (/^Persistent/.test(title)) kubernetes.remove(title);
+    if (/^persistent/.test(title)) kubernetes.remove(title);
   return world;
 }
 
@@ -216,7 +216,7 @@ test.each(["compose", "helm"])(
 
 test("in doubt, the label of a Service counts, also after `destroy`", async () => {
   const world = await installed(program("k8s"));
-  world.kubernetes.patch("Service standalone", {
+  world.kubernetes.patch("service/standalone", {
     metadata: { labels: { "app.kubernetes.io/version": "v3.0.6" } },
   });
   for (const title of ["StatefulSet standalone", "Pod standalone-0"])
@@ -332,7 +332,7 @@ test.each([
   async (stores, replicas, other) => {
     const world = await installed(program("k8s", stores));
     for (const name of ["etcd", "minio"])
-      world.kubernetes.patch(`StatefulSet ${name}`, { spec: { replicas } });
+      world.kubernetes.patch(`statefulset/${name}`, { spec: { replicas } });
     expect(await verdict(world.copy(), program("k8s", other))).toMatch(/data-left-behind/);
     expect((await succeed(world)).output).toMatch(
       new RegExp(`~ StatefulSet etcd.*\n +~ replicas: ${replicas} ->`),
@@ -357,7 +357,7 @@ test("PVCs that were deleted and made again have other data", async () => {
 
 test("the record speaks for a workload that was deleted", async () => {
   const world = await installed(program("k8s"));
-  world.kubernetes.remove("StatefulSet standalone");
+  world.kubernetes.remove("statefulset/standalone");
   expect(await verdict(world, program("k8s"))).toBe("");
   expect(await verdict(world, program("k8s", "", { version: "2.6.26" }))).toBe("older-milvus");
 
@@ -375,9 +375,9 @@ test.each([
 ])("with an orphaned StatefulSet, --fail-on outage exits with %d for %j", async (code, edit) => {
   const world = await installed(program("k8s"));
   const { kubernetes } = world;
-  const { metadata } = kubernetes.objects.get("Pod minio-0");
+  const { metadata } = kubernetes.objects.get("pod/minio-0");
   // This server's dry run adds no defaults.
-  const { spec } = lastAppliedOf(kubernetes.objects.get("StatefulSet minio"));
+  const { spec } = lastAppliedOf(kubernetes.objects.get("statefulset/minio"));
   const labels = { ...metadata.labels, "controller-revision-hash": "minio-1a" };
   Object.assign(metadata, { labels, ownerReferences: [] });
   kubernetes.put({
@@ -385,7 +385,7 @@ test.each([
     metadata: { name: "minio-1a", labels },
     data: { spec },
   });
-  kubernetes.remove("StatefulSet minio");
+  kubernetes.remove("statefulset/minio");
 
   world.edit(program("k8s", edit));
   const { exit, said } = await world.apply(["--dry-run", "--fail-on=outage"]);
@@ -554,7 +554,7 @@ describe.each(targets)("%s: after the data check has refused an older Milvus", (
       container.log = lines.map((line) => `${world.now()} ${line}\n`).join("");
     }
     const message = later || `data check: ${said}`;
-    for (const { metadata, status } of world.kubernetes.ofKind("Pod")) {
+    for (const { metadata, status } of world.kubernetes.all("pod")) {
       if (!metadata.name.includes("standalone")) continue;
       status.conditions = [{ type: "Ready", status: "False", lastTransitionTime: world.now() }];
       Object.assign(status.containerStatuses[0], {

@@ -50,15 +50,15 @@ function sabotage(world: World): World {
   kubernetes.reconcile = () => {
     reconcile();
     const workload = kubernetes
-      .ofKind("Deployment", "StatefulSet")
+      .all("deployment", "statefulset")
       .find(({ metadata }) => /standalone$/.test(metadata.name));
-    const [resource] = kubernetes.ofKind("Milvus");
+    const [resource] = kubernetes.all("milvus");
     const size = /"limits":\{[^}]*"memory":"(\d)Gi"/.exec(
       JSON.stringify(resource?.spec.components ?? workload?.spec),
     )?.[1];
     if (size === "7" ? ageOf(size) >= 300 : size !== "3" && size !== "5") return;
 
-    const { status } = kubernetes.objects.get(`Pod ${workload.metadata.name}-0`);
+    const { status } = kubernetes.objects.get(`pod/${workload.metadata.name}-0`);
     workload.status.readyReplicas = 0;
     status.conditions[0].status = "False";
     Object.assign(status.containerStatuses[0], { ready: false, started: false });
@@ -86,7 +86,7 @@ function historyOf({ docker, kubernetes }: World): readonly string[] {
   const text =
     [...docker.volumes].findLast(([name]) => name.includes("milvusc-record"))?.[1][
       "milvusc.content"
-    ] ?? kubernetes.objects.get("ConfigMap milvusc-record-shop").data.record;
+    ] ?? kubernetes.objects.get("configmap/milvusc-record-shop").data.record;
   return (parseRecord(text)?.revisions ?? []).map(
     ({ number, action, outcome }) => `${number} ${action} ${outcome}`,
   );
@@ -198,7 +198,7 @@ test("a revert doesn't overwrite the repair that a colleague has applied meanwhi
     1,
     ["1 apply succeeded", "2 apply failed", "3 apply succeeded"],
   ]);
-  expect(JSON.stringify(world.kubernetes.objects.get("StatefulSet standalone").spec)).toContain(
+  expect(JSON.stringify(world.kubernetes.objects.get("statefulset/standalone").spec)).toContain(
     '"8Gi"',
   );
 });
@@ -240,8 +240,8 @@ test.each([
   const reconcile = kubernetes.reconcile.bind(kubernetes);
   kubernetes.reconcile = () => {
     reconcile();
-    kubernetes.objects.get("StatefulSet minio").status.readyReplicas = 0;
-    Object.assign(kubernetes.objects.get("Pod minio-0").status, {
+    kubernetes.objects.get("statefulset/minio").status.readyReplicas = 0;
+    Object.assign(kubernetes.objects.get("pod/minio-0").status, {
       phase: "Pending",
       conditions: [{ type: "Ready", status: "False" }],
       ...status,
@@ -304,9 +304,9 @@ test("an `allow` accepts the user's change, but never the revert of that change"
 
 test("a cluster without revisions has nothing to go back to, until an apply records what runs", async () => {
   const world = await changed("k8s", better("k8s"));
-  const { data } = world.kubernetes.objects.get("ConfigMap milvusc-record-shop");
+  const { data } = world.kubernetes.objects.get("configmap/milvusc-record-shop");
   data.record = JSON.stringify({ ...JSON.parse(data.record), revisions: undefined });
-  world.kubernetes.remove("Secret milvusc-revisions-shop");
+  world.kubernetes.remove("secret/milvusc-revisions-shop");
   expect((await world.apply(["--dry-run"])).output).toContain("no earlier revision to go back to");
 
   world.edit(good("k8s"));

@@ -200,7 +200,7 @@ test("a pod that cannot be scheduled makes the cluster unhealthy", async () => {
   const world = await install("k8s");
   const nodeSelector = { pool: "search" };
   const [{ kind }] = world.kubernetes
-    .ofKind("StatefulSet", "Deployment")
+    .all("statefulset", "deployment")
     .filter(({ metadata }) => metadata.name === "standalone");
   world.kubernetes.patch(`${kind} standalone`, { spec: { template: { spec: { nodeSelector } } } });
   world.pass(1);
@@ -257,7 +257,7 @@ describe("logs", () => {
   ])("--previous asks kubectl for the run that has ended (%j)", async (state, needsFlag) => {
     const world = await install("k8s");
     const terminated = { exitCode: 2, startedAt: world.now(), finishedAt: world.now() };
-    const [status] = world.kubernetes.objects.get("Pod standalone-0").status.containerStatuses;
+    const [status] = world.kubernetes.objects.get("pod/standalone-0").status.containerStatuses;
     Object.assign(status, { state, lastState: { terminated }, restartCount: 1 });
 
     expect((await world.logs(["--previous"])).exit).toBe(0);

@@ -145,14 +145,14 @@ test("a plan is stale after a change by hand, with other options, and if a run g
   expect(await ci.apply("--plan plan.json --context other")).toBe("stale-plan");
 
   const scale = (replicas: number) =>
-    world.kubernetes.patch("StatefulSet minio", { spec: { replicas } });
+    world.kubernetes.patch("statefulset/minio", { spec: { replicas } });
   scale(0);
   expect(await ci.apply("--plan plan.json")).toBe("stale-plan");
   scale(1);
 
   world.fault = (call) => {
     if (!/^kubectl.* create /.test(call) || call.includes("--dry-run")) return undefined;
-    const { data } = world.kubernetes.objects.get("ConfigMap milvusc-record-shop");
+    const { data } = world.kubernetes.objects.get("configmap/milvusc-record-shop");
     const record = JSON.parse(data.record);
     data.record = JSON.stringify({ ...record, revisions: [{ ...record.revisions[0], number: 2 }] });
   };
@@ -217,7 +217,7 @@ test("without revisions, as after 0.19, a missing commit is enough to refuse", a
   author.commit(program("k8s", hotfix));
   await author.apply();
 
-  const { data } = world.kubernetes.objects.get("ConfigMap milvusc-record-shop");
+  const { data } = world.kubernetes.objects.get("configmap/milvusc-record-shop");
   data.record = JSON.stringify({ ...JSON.parse(data.record), revisions: undefined });
   expect((await ci.run("milvusc history")).output).toContain("has no history");
   expect(await ci.apply()).toBe("undone-revision");

@@ -14,6 +14,7 @@ import { status } from "../../../src/cli/commands/status.ts";
 import { stop } from "../../../src/cli/commands/stop.ts";
 import { observe } from "../../../src/cli/doctor/observe.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { Refusal } from "../../support/kubernetes/server.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { Docker } from "./docker.ts";
 import { Helm } from "./helm.ts";
@@ -205,8 +206,8 @@ export class World {
         const output = fault === "refused" ? "" : tool.run(words, { input, variables, cwd, fault });
         if (fault === undefined) ended = { status: 0, output: output ?? "", errors: "" };
       } catch (error) {
-        if (typeof error !== "string") throw error;
-        ended = { ...failed, errors: error };
+        if (typeof error !== "string" && !(error instanceof Refusal)) throw error;
+        ended = { ...failed, errors: error.message ?? error };
       }
       if (ended.output) onText?.(ended.output, "stdout");
       if (ended.errors) onLine?.(ended.errors);

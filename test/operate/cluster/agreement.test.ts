@@ -232,7 +232,7 @@ describe.each(["k8s", "helm"])("on %s", (target) => {
   const instances = { ours: "shop", "another release": "wiki", nobody: undefined };
 
   function relabel({ kubernetes }, instance) {
-    for (const { metadata, spec } of kubernetes.ofKind("Pod", "Deployment", "StatefulSet"))
+    for (const { metadata, spec } of kubernetes.all("pod", "deployment", "statefulset"))
       for (const labels of [metadata.labels, spec.template?.metadata.labels])
         if (labels) Object.assign(labels, { [instanceLabel]: instance, release: undefined });
   }
@@ -252,7 +252,7 @@ describe.each(["k8s", "helm"])("on %s", (target) => {
       },
     },
   };
-  const dropPod = (kubernetes, { pod }) => kubernetes.remove(`Pod ${pod.metadata.name}`);
+  const dropPod = (kubernetes, { pod }) => kubernetes.remove(`pod/${pod.metadata.name}`);
   const dropWorkload = (kubernetes, { workload }) =>
     kubernetes.remove(`${workload.kind} ${workload.metadata.name}`);
 
@@ -289,8 +289,8 @@ describe.each(["k8s", "helm"])("on %s", (target) => {
     const world = await install(target);
     const { kubernetes } = world;
     relabel(world, instances[instance]);
-    for (const [index, workload] of kubernetes.ofKind("Deployment", "StatefulSet").entries()) {
-      const pod = kubernetes.objects.get(`Pod ${workload.metadata.name}-0`);
+    for (const [index, workload] of kubernetes.all("deployment", "statefulset").entries()) {
+      const pod = kubernetes.objects.get(`pod/${workload.metadata.name}-0`);
       states[conditions[index]](kubernetes, { workload, pod });
       if (conditions[index] !== "ready") workload.status.readyReplicas = 0;
     }

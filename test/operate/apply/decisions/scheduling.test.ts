@@ -103,7 +103,7 @@ describe("a bound volume", () => {
       program: program("k8s", "", { block: "place standalone { node-label pool far }" }),
     });
     const allocatable = { cpu: "64", memory: "256Gi", "ephemeral-storage": "1Ti" };
-    const standalone = world.kubernetes.objects.get("StatefulSet standalone");
+    const standalone = world.kubernetes.objects.get("statefulset/standalone");
     const name = `${standalone.spec.volumeClaimTemplates[0].metadata.name}-standalone-0`;
     for (const object of [
       ...nodes.map((each) => ({ ...each, status: { allocatable } })),

@@ -89,7 +89,7 @@ test("--fail-on finds drift, and applies only what is milder", async () => {
   const world = model.copy();
   expect((await report(world, "--dry-run", "--fail-on=restart")).exit).toBe(0);
 
-  world.kubernetes.remove("NetworkPolicy default-deny");
+  world.kubernetes.remove("networkpolicy/default-deny");
   expect(await report(world, "--dry-run", "--fail-on=restart")).toMatchObject({
     exit: 1,
     codes: ["exceeded-rank"],

@@ -70,7 +70,7 @@ function createStoppingPods(errors = "") {
   Object.assign(tools.environment, { seconds: 60, onWarning: (text) => warnings.push(text) });
   tools.attempt = async (command) => {
     signals.push([world.time - began, command.slice(3).join(" ")]);
-    if (!errors) world.kubernetes.remove(`Pod ${command[4]}`);
+    if (!errors) world.kubernetes.remove(`pod/${command[4]}`);
     return { errors };
   };
   return { live, execute, signals, warnings };
@@ -105,12 +105,12 @@ test("without the right to exec, the long stop is named once", async () => {
 
 test("a namesake stays, and an object that is gone is no error", async () => {
   const { world, live, execute } = createNamespace(["Service", "attu"]);
-  world.kubernetes.remove("Service attu");
+  world.kubernetes.remove("service/attu");
   await execute(deletionOf(live));
 
   world.kubernetes.put({ kind: "Service", metadata: { name: "attu" } });
   await expect(execute(deletionOf(live))).rejects.toThrowErrorMatchingSnapshot();
-  expect(world.kubernetes.objects.has("Service attu")).toBe(true);
+  expect(world.kubernetes.objects.has("service/attu")).toBe(true);
 });
 
 test.each([

@@ -31,17 +31,17 @@ async function planRestart(target, product, members, status = {}) {
     kubernetes.reconcile();
   }
 
-  const first = kubernetes.objects.get(`Pod ${name}-0`);
+  const first = kubernetes.objects.get(`pod/${name}-0`);
   for (const [index, state] of [...members].entries()) {
     const pod = structuredClone(first);
     pod.metadata.name = `${name}-${index}`;
     if (state === "u") pod.status.conditions[0].status = "False";
     if (state === "t") pod.metadata.deletionTimestamp = world.now();
-    kubernetes.objects.set(`Pod ${name}-${index}`, pod);
-    if (state === "m") kubernetes.remove(`Pod ${name}-${index}`);
+    kubernetes.objects.set(`pod/${name}-${index}`, pod);
+    if (state === "m") kubernetes.remove(`pod/${name}-${index}`);
   }
   const readyReplicas = members.match(/[rt]/g).length;
-  Object.assign(kubernetes.objects.get(`StatefulSet ${name}`).status, { readyReplicas }, status);
+  Object.assign(kubernetes.objects.get(`statefulset/${name}`).status, { readyReplicas }, status);
 
   world.edit(stores(target, store, "6Gi"));
   return { world, ...(await world.apply(["--dry-run", "--fail-on", "outage"])) };

@@ -27,7 +27,7 @@ function createWorld(credentials, version, data, { block, annotations } = {}) {
   return world;
 }
 
-const secretIn = (world) => world.kubernetes.ofKind("Secret")[0];
+const secretIn = (world) => world.kubernetes.all("secret")[0];
 
 test("a new Secret has both pairs before the operator gets the resource", async () => {
   const world = createWorld("generated secret", "1.3.13");

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { planDisks } from "../../../../src/operate/apply/kubernetes/disks/plan.ts";
 import { listRequests } from "../../../../src/operate/apply/kubernetes/disks/requests.ts";
 import { deleteObjects } from "../../../../src/operate/apply/steps/kubernetes.ts";
-import { merge } from "../kubernetes.ts";
+import { merge } from "../../../support/kubernetes/server.ts";
 
 const disk = (storageClassName) => ({
   storageClassName,

@@ -1,7 +1,9 @@
 /** A cluster from manifests or from the chart, in a namespace in memory. It has no upgrade with a copy, and no move. */
 import { parse } from "yaml";
+import { documentsIn } from "../../../support/kubernetes/kubectl.ts";
+import { keyOf } from "../../../support/kubernetes/server.ts";
 import { Helm } from "../helm.ts";
-import { documentsOf, Kubernetes, titleOf } from "../kubernetes.ts";
+import { Kubernetes } from "../kubernetes.ts";
 import { Checkout } from "./checkout.ts";
 import { renderCluster } from "./program.ts";
 import type { PlainCommand, Program, Site, Store } from "./site.ts";
@@ -11,20 +13,20 @@ class Cluster extends Kubernetes {
   store: Store = { rows: [], starts: [] };
 
   get runningVersion(): string | undefined {
-    return this.ofKind("Pod")
+    return this.all("pod")
       .filter(({ status }) => status.phase === "Running")
       .flatMap(({ spec }) => /milvus:v(.*)/.exec(spec.containers[0].image)?.[1] ?? [])[0];
   }
 
   reconcile(): void {
     super.reconcile();
-    for (const { metadata, spec } of this.ofKind("StatefulSet", "Deployment")) {
-      if (spec.replicas === 0) this.remove(`Pod ${metadata.name}-0`);
+    for (const { metadata, spec } of this.all("statefulset", "deployment")) {
+      if (spec.replicas === 0) this.remove(`pod/${metadata.name}-0`);
 
       for (const template of spec.volumeClaimTemplates ?? []) {
         const name = `${template.metadata.name}-${metadata.name}-0`;
         const claim = { kind: "PersistentVolumeClaim", metadata: { name }, spec: template.spec };
-        if (!this.objects.has(titleOf(claim))) this.put(claim);
+        if (!this.objects.has(keyOf(claim))) this.put(claim);
       }
     }
 
@@ -33,7 +35,7 @@ class Cluster extends Kubernetes {
   }
 
   removeAll(...kinds: string[]): void {
-    for (const object of this.ofKind(...kinds)) this.remove(titleOf(object));
+    for (const object of this.all(...kinds)) this.remove(keyOf(object));
   }
 }
 
@@ -69,7 +71,7 @@ export class Namespace extends Checkout implements Site {
     else this.#uninstall();
 
     if (command === "wipe") {
-      cluster.removeAll("PersistentVolumeClaim");
+      cluster.removeAll("persistentvolumeclaim");
       cluster.store = { rows: [], starts: [] };
     }
     this.world.pass(60);
@@ -77,7 +79,7 @@ export class Namespace extends Checkout implements Site {
 
   drain(isDrained: boolean): void {
     this.#cluster.isDrained = isDrained;
-    this.#cluster.removeAll("Pod");
+    this.#cluster.removeAll("pod");
     this.world.pass(60);
   }
 
@@ -93,17 +95,17 @@ export class Namespace extends Checkout implements Site {
     if (this.target === "helm") this.world.helm.upgrade(parse(files["deploy/values.yaml"]));
     else
       for (const path of parse(files["deploy/kustomization.yaml"]).resources)
-        for (const object of documentsOf(files[`deploy/${path}`])) this.#cluster.apply(object);
+        for (const object of documentsIn(files[`deploy/${path}`])) this.#cluster.apply(object);
     this.#scale(1);
   }
 
   #scale(replicas: number): void {
-    for (const workload of this.#cluster.ofKind("StatefulSet", "Deployment"))
-      this.#cluster.patch(titleOf(workload), { spec: { replicas } });
+    for (const workload of this.#cluster.all("statefulset", "deployment"))
+      this.#cluster.patch(keyOf(workload), { spec: { replicas } });
   }
 
   #uninstall(): void {
     this.world.helm.uninstall();
-    this.#cluster.removeAll("StatefulSet", "Pod");
+    this.#cluster.removeAll("statefulset", "pod");
   }
 }

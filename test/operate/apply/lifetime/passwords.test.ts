@@ -219,7 +219,7 @@ const examples = [
 
 /** As the controller would. Without PVCs, `destroy` would leave no data. */
 function createClaims({ kubernetes }) {
-  for (const { metadata, spec } of kubernetes.ofKind("StatefulSet"))
+  for (const { metadata, spec } of kubernetes.all("statefulset"))
     for (const claim of spec.volumeClaimTemplates ?? []) {
       const name = `${claim.metadata.name}-${metadata.name}-0`;
       kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name }, spec: claim.spec });

@@ -200,7 +200,7 @@ export const dataExamples: readonly Example[] = [
     when: "two StatefulSets take their PVCs with them",
     installed: k8s,
     prepare({ kubernetes }) {
-      for (const name of ["etcd", "minio"]) kubernetes.patch(`StatefulSet ${name}`, deletesClaims);
+      for (const name of ["etcd", "minio"]) kubernetes.patch(`statefulset/${name}`, deletesClaims);
     },
     command: "destroy --yes",
   },
@@ -221,7 +221,7 @@ export const dataExamples: readonly Example[] = [
     when: "etcd has Bitnami's image and hook",
     installed: helm,
     prepare: ({ kubernetes }) =>
-      kubernetes.patch("StatefulSet shop-etcd", {
+      kubernetes.patch("statefulset/shop-etcd", {
         spec: podOf({ image: "bitnami/etcd:3.5.21", lifecycle: { preStop: {} } }),
       }),
     command: "destroy --yes",
@@ -231,6 +231,6 @@ export const dataExamples: readonly Example[] = [
     when: "a standalone that takes its PVC with it becomes distributed",
     installed: program("k8s", "storage kafka"),
     program: program("k8s", "storage kafka", { mode: "distributed" }),
-    prepare: ({ kubernetes }) => kubernetes.patch("StatefulSet standalone", deletesClaims),
+    prepare: ({ kubernetes }) => kubernetes.patch("statefulset/standalone", deletesClaims),
   },
 ];

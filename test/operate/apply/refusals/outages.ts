@@ -15,7 +15,7 @@ export const withStoreSecret = (statements = "") =>
 /** Writes to the store's Secret as a secret manager does. The running pods keep the values that they started with. */
 export function rewriteSecret(world: World, data: object): void {
   const { kubernetes } = world;
-  const old = kubernetes.objects.get("Secret store").data;
+  const old = kubernetes.objects.get("secret/store").data;
   answer(kubernetes, /printenv/, (words) => {
     const key = words.at(-1).includes("PASSWORD") ? "secretkey" : "accesskey";
     return `${atob(old[key])}\n`;
@@ -23,7 +23,7 @@ export function rewriteSecret(world: World, data: object): void {
 
   world.time += 60;
   const managedFields = [{ manager: "vault", time: world.now() }];
-  kubernetes.patch("Secret store", { metadata: { managedFields }, data });
+  kubernetes.patch("secret/store", { metadata: { managedFields }, data });
 }
 
 export const withQueryNodes = (count: number) =>

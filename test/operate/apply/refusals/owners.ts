@@ -64,7 +64,7 @@ export const ownerExamples: readonly Example[] = [
     when: "somebody has deleted the namespace",
     installed: k8s,
     prepare: ({ kubernetes }) =>
-      kubernetes.patch("Namespace shop", {
+      kubernetes.patch("namespace/shop", {
         metadata: { deletionTimestamp: "2026-03-01T12:00:00Z" },
       }),
   },
@@ -96,7 +96,7 @@ export const ownerExamples: readonly Example[] = [
     installed: k8s,
     program: program("k8s", memory),
     prepare: ({ kubernetes }) =>
-      kubernetes.patch("StatefulSet standalone", {
+      kubernetes.patch("statefulset/standalone", {
         metadata: { labels: { "kustomize.toolkit.fluxcd.io/name": "apps" } },
       }),
   },

@@ -46,7 +46,7 @@ export class Milvus {
     if (this.isCompose) {
       const others = (this.world.read("deploy", ".env") ?? "").replace(/^ROOT_PASSWORD=.*\n/m, "");
       host.writeFile("deploy/.env", password ? `${others}ROOT_PASSWORD=${password}\n` : others);
-    } else if (password === undefined) kubernetes.remove("Secret root");
+    } else if (password === undefined) kubernetes.remove("secret/root");
     else {
       const data = { password: Buffer.from(password).toString("base64") };
       kubernetes.put({ kind: "Secret", metadata: { name: "root" }, data });
@@ -71,7 +71,7 @@ export class Milvus {
 
   #findPod() {
     const pod = this.world.kubernetes
-      .ofKind("Pod")
+      .all("pod")
       .find(({ metadata }) => /standalone/.test(metadata.name));
     if (pod === undefined) return [];
 
@@ -83,7 +83,7 @@ export class Milvus {
   }
 
   #readSecret({ name, key }) {
-    const encoded = this.world.kubernetes.objects.get(`Secret ${name}`)?.data[key];
+    const encoded = this.world.kubernetes.objects.get(`secret/${name}`)?.data[key];
     return encoded && Buffer.from(encoded, "base64").toString();
   }
 

@@ -61,7 +61,7 @@ describe.each(targets)("%s", (target) => {
 
     world.clone(program(target, generatedStore));
     world.docker.containers = [];
-    world.kubernetes.remove("Secret shop-minio");
+    world.kubernetes.remove("secret/shop-minio");
     await expectRefusal(world, "lost-secret");
   });
 
@@ -197,7 +197,7 @@ test("a Secret keeps its other keys, and a short one is refused", async () => {
   await expectRefusal(world, "unusable-secret");
   store("milvus");
   await succeed(world);
-  expect(world.kubernetes.objects.get("Secret shop-minio").data).toEqual({
+  expect(world.kubernetes.objects.get("secret/shop-minio").data).toEqual({
     accesskey: btoa("milvus"),
     secretkey: expect.any(String),
   });

@@ -1,42 +1,20 @@
 /**
- * One namespace in memory. As Kubernetes does, it refuses an outdated version, a name that is
- * taken and a change of a fixed field, and keeps a PVC while a pod uses it. A volume is one text, its rows.
+ * The controllers for the tests of upgrades and migrations. Every rollout is over at once, a PVC stays while a pod uses
+ * it, and a volume is one text, its rows.
  */
-import { isDeepStrictEqual } from "node:util";
-
-export class Refusal extends Error {}
-
-export function refuse(reason, message) {
-  throw new Refusal(`Error from server (${reason}): ${message}`);
-}
-
-export const keyOf = ({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`;
-
-export function merged(old, patch) {
-  if (patch === null || typeof patch !== "object" || Array.isArray(patch)) return patch;
-  const result = { ...old };
-  for (const [key, value] of Object.entries(patch))
-    if (value === null) delete result[key];
-    else result[key] = merged(result[key], value);
-  return result;
-}
+import { ApiServer, keyOf, refuse } from "../../../support/kubernetes/server.ts";
 
 const claimsOf = (pod) =>
   (pod.spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? []);
 
-export class Cluster {
-  objects = new Map();
+export class Cluster extends ApiServer {
   /** The names of the workloads that were ever scaled to zero. */
   stopped = new Set();
   /** Changes what a pod does: `(task, pod) => ({ rows, log, reason })`, each of them optional. */
   podFault = () => undefined;
-  /** Before 1.34, kubectl leaves the path of the server's address out of a call with --raw. */
-  isKubectlOld = false;
   /** Runs after each change, as an operator does. */
   reconcile = () => undefined;
-  #version = 0;
 
-  all = (kind) => [...this.objects.values()].filter((one) => one.kind.toLowerCase() === kind);
   pvc = (name) => this.objects.get(`persistentvolumeclaim/${name}`);
   volumeOf = (pod, name) =>
     this.pvc(pod.spec.volumes.find((one) => one.name === name)?.persistentVolumeClaim.claimName);
@@ -48,11 +26,11 @@ export class Cluster {
     return () => Object.assign(this, structuredClone(saved));
   }
 
-  get(key) {
-    return this.objects.get(key) ?? refuse("NotFound", `${key} not found`);
+  now() {
+    return new Date(Date.UTC(2026, 0, 1, 0, this.version + 1)).toISOString().replace(".000", "");
   }
 
-  /** Returns the object with what its controller reports. Every rollout is over at once. */
+  /** Returns the object with what its controller reports. */
   withStatus({ rows, log, isOwned, ...object }) {
     const { kind, metadata, spec } = object;
     const count = spec?.replicas;
@@ -77,10 +55,6 @@ export class Cluster {
   create(given, isDryRun = false) {
     const object = structuredClone(given);
     const { kind, metadata, spec } = object;
-    metadata.name ??= `${metadata.generateName}${this.#version}`;
-    if (this.objects.has(keyOf(object))) refuse("AlreadyExists", `${keyOf(object)} already exists`);
-    if (kind === "StatefulSet" || kind === "Deployment") spec.replicas ??= 1;
-    if (kind === "StatefulSet") spec.podManagementPolicy ??= "OrderedReady";
     if (kind === "PersistentVolumeClaim") {
       spec.storageClassName ??= "standard";
       const rows = spec.dataSource ? this.get(`volumesnapshot/${spec.dataSource.name}`).rows : "";
@@ -90,57 +64,45 @@ export class Cluster {
       };
       Object.assign(object, { rows, status: { phase: "Bound" } });
     }
-    if (isDryRun) return object;
-    if (kind === "VolumeSnapshot") this.#takeSnapshot(object);
-    Object.assign(metadata, {
-      uid: `uid${++this.#version}`,
-      resourceVersion: `${this.#version}`,
-      generation: 1,
-      creationTimestamp: new Date(Date.UTC(2026, 0, 1, 0, this.#version))
-        .toISOString()
-        .replace(".000", ""),
-    });
-    this.objects.set(keyOf(object), object);
-    if (kind === "Pod" && metadata.labels?.["milvusc/copy"]) this.#runTask(object);
-    else if (kind === "Pod" && metadata.name.startsWith("milvusc-trial-")) this.#pull(object);
-    return object;
+    const created = super.create(object, isDryRun);
+    if (isDryRun) return created;
+
+    if (kind === "VolumeSnapshot") this.#takeSnapshot(created);
+    if (kind === "Pod" && metadata.labels?.["milvusc/copy"]) this.#runTask(created);
+    else if (kind === "Pod" && created.metadata.name.startsWith("milvusc-trial-"))
+      this.#pull(created);
+    return created;
   }
 
-  patch(key, patch, isDryRun = false) {
-    const old = this.get(key);
-    const next = merged(old, patch);
-    if (next.metadata.resourceVersion !== old.metadata.resourceVersion)
-      refuse("Conflict", "the object has been modified");
-    const fixed = ({ spec, immutable, data }) => [
-      spec?.volumeClaimTemplates,
-      spec?.serviceName,
-      immutable && data,
-    ];
-    if (!isDeepStrictEqual(fixed(old), fixed(next)))
-      refuse("Invalid", `${old.kind} "${old.metadata.name}" is invalid: Forbidden`);
-    if (isDryRun) return;
-    const generation = old.metadata.generation + Number(!isDeepStrictEqual(old.spec, next.spec));
-    next.metadata = { ...next.metadata, generation, resourceVersion: `${++this.#version}` };
-    if (next.spec?.replicas === 0) this.stopped.add(next.metadata.name);
-    this.objects.set(key, next);
+  /** As Helm and the operator write an object. They keep no record in it. */
+  install(object) {
+    if (this.objects.has(keyOf(object))) this.patch(keyOf(object), object);
+    else this.create(object);
   }
 
-  apply(object, isDryRun = false) {
-    const exists = this.objects.has(keyOf(object));
-    if (exists) this.patch(keyOf(object), object, isDryRun);
-    else this.create(object, isDryRun);
-    return `${keyOf(object)} ${exists ? "configured" : "created"}\n`;
+  onChange({ metadata, spec }) {
+    if (spec?.replicas === 0) this.stopped.add(metadata.name);
   }
 
-  delete(key, preconditions = {}) {
-    const { metadata } = this.get(key);
-    for (const [field, value] of Object.entries(preconditions))
-      if (metadata[field] !== value) refuse("Conflict", `precondition failed: ${field}`);
-    if (key.startsWith("persistentvolumeclaim/")) metadata.deletionTimestamp = "now";
-    else this.objects.delete(key);
+  isProtected({ kind }) {
+    return kind === "PersistentVolumeClaim";
   }
 
-  /** What the controllers do after a request. */
+  exec({ words, flags, input }) {
+    // Nothing here answers as Milvus or etcd would, so `apply` can't count the rows.
+    if (flags.container && words[1] !== "bash")
+      refuse("Forbidden", 'cannot create resource "pods/exec"');
+    const pod = this.get(`pod/${words[0]}`);
+    const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])];
+    if (flags.c && !containers.some(({ name }) => name === flags.c))
+      refuse("BadRequest", "no such container");
+    if (words[1] === "sh") return "2048 . 7\n";
+    const task = /\w*/.exec(words.at(-1).split("\n").at(-1))[0];
+    const volume = this.volumeOf(pod, "data") ?? this.volumeOf(pod, "from");
+    if (task === "unpack") volume.rows = this.podFault(task, pod)?.rows ?? input;
+    return { pack: volume.rows, digest: volume.rows, fits: "10000 100" }[task];
+  }
+
   settle() {
     this.reconcile();
     for (const pod of this.all("pod")) if (pod.isOwned) this.objects.delete(keyOf(pod));
@@ -232,7 +194,7 @@ export class Cluster {
       fits: "10000 100",
       measure: "2048 7",
     }[task];
-    pod.log = fault?.log ?? `ERROR: ld.so: message ${this.#version}\nresult: ${result}\n`;
+    pod.log = fault?.log ?? `ERROR: ld.so: message ${this.version}\nresult: ${result}\n`;
     const state = task === "sleep" ? { running: {} } : { terminated: { reason } };
     pod.status = { phase: "Running", containerStatuses: [{ name: "copy", state }] };
   }

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
+import { Refusal } from "../../../support/kubernetes/server.ts";
 import { Docker } from "../../apply/docker.ts";
-import { Refusal } from "./cluster.ts";
 import { Neighbours } from "./neighbours.ts";
 import { now } from "./program.ts";
 import { program, Team } from "./team.ts";

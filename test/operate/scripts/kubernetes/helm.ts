@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { parse, stringify } from "yaml";
-import { keyOf, merged, Refusal } from "./cluster.ts";
+import { keyOf, merge, Refusal } from "../../../support/kubernetes/server.ts";
 import { workload } from "./neighbours.ts";
 
 const options = Object.fromEntries(
@@ -107,7 +107,7 @@ export function installOperator(cluster) {
     const disk = (woodpecker ?? rocksmq)?.persistence?.persistentVolumeClaim;
     if (disk) stores.push({ ...claim("a-data", {}), spec: disk.spec });
 
-    for (const object of [...stores, ...roles]) cluster.apply(object);
+    for (const object of [...stores, ...roles]) cluster.install(object);
     keys = [...stores, ...roles].filter(({ spec }) => spec.template).map(keyOf);
   };
 }
@@ -157,7 +157,7 @@ export function helm(cluster, args, folder, input = "") {
   readFileSync(resolve(folder, chart));
   const values = flags.f
     .map((file) => parse(file === "-" ? input : readFileSync(resolve(folder, file), "utf8")))
-    .reduce(merged);
+    .reduce(merge);
   if (verb === "template") return manifestOf(values);
   // Helm 4 notices foreign objects only when it is too late.
   if (flags.output) return JSON.stringify({ manifest: manifestOf(values) });
@@ -169,7 +169,7 @@ export function helm(cluster, args, folder, input = "") {
     throw new Refusal("Error: invalid ownership metadata");
 
   cluster.release = values;
-  for (const object of render(values)) cluster.apply(merged(object, helmMarks));
+  for (const object of render(values)) cluster.install(merge(object, helmMarks));
   cluster.settle();
   return "";
 }

@@ -1,7 +1,7 @@
 /** Other people's objects that have the labels of the cluster `a`. No request of a script may change one. */
 import { isDeepStrictEqual } from "node:util";
 import * as fc from "fast-check";
-import { keyOf } from "./cluster.ts";
+import { keyOf } from "../../../support/kubernetes/server.ts";
 
 const release = { "app.kubernetes.io/instance": "a", release: "a" };
 export const milvusLabels = {

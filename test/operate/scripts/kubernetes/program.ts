@@ -5,8 +5,8 @@ import { dirname, join, relative } from "node:path";
 import { applyProgram } from "../../../../src/cli/apply/run.ts";
 import { parseArguments } from "../../../../src/cli/arguments.ts";
 import { apply } from "../../../../src/cli/commands/apply.ts";
+import { Refusal } from "../../../support/kubernetes/server.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
-import { Refusal } from "./cluster.ts";
 
 /** The runs that have neither ended nor been killed. */
 const living = new Set<number>();

@@ -9,12 +9,13 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { oncePerText } from "../../../../src/base/text/once.ts";
 import { milvusc } from "../../../support/command-line.ts";
+import { kubectl } from "../../../support/kubernetes/kubectl.ts";
+import { Refusal } from "../../../support/kubernetes/server.ts";
 import { messagesOf } from "../../../support/printed.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
 import { upgradeScript } from "../upgrade-scripts.ts";
-import { Cluster, Refusal } from "./cluster.ts";
+import { Cluster } from "./cluster.ts";
 import { helm, installOperator } from "./helm.ts";
-import { kubectl } from "./kubectl.ts";
 import { Neighbours } from "./neighbours.ts";
 import { Program } from "./program.ts";
 

@@ -1,11 +1,11 @@
-/** Answers the calls of kubectl from a `Cluster`. An unknown call fails the test. */
-import { readdirSync, readFileSync } from "node:fs";
+/** Answers the calls of kubectl from an `ApiServer`. An unknown call fails the test. */
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { parse, parseAllDocuments, stringify } from "yaml";
-import { emittedResources } from "../../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
-import { keyOf, merged, Refusal, refuse } from "./cluster.ts";
+import { emittedResources } from "../../../src/operate/apply/kubernetes/pruning/leftovers.ts";
 import { expand, sortedKeys } from "./jsonpath.ts";
+import { keyOf, lastApplied, merge, Refusal, refuse } from "./server.ts";
 
 const withValue =
   "context namespace type raw field-selector patch-file types from replicas container o l f k p c".split(
@@ -14,7 +14,7 @@ const withValue =
 const options = Object.fromEntries(withValue.map((name) => [name, { type: "string" }]));
 const parsed = new Map();
 
-function documentsIn(text) {
+export function documentsIn(text) {
   if (text.startsWith('{"')) {
     const document = JSON.parse(text);
     return document.kind === "List" ? document.items : [document];
@@ -32,11 +32,11 @@ function documentsIn(text) {
   return structuredClone(parsed.get(text));
 }
 
-export function kustomize(folder) {
-  const read = (name) => readFileSync(join(folder, name), "utf8");
-  documentsIn(read("kustomization.yaml"));
-  const names = readdirSync(folder).filter((name) => /^(?!data-check)\w+-.*\.yaml$/.test(name));
-  return names.map(read).join("---\n");
+const readerIn = (folder) => (path) => readFileSync(resolve(folder, path), "utf8");
+
+function kustomize(read, folder) {
+  const [{ resources }] = documentsIn(read(join(folder, "kustomization.yaml")));
+  return resources.map((name) => read(join(folder, name))).join("---\n");
 }
 
 function kindOf(word) {
@@ -65,7 +65,8 @@ function isSelected({ metadata: { labels } }, selector) {
 /** The path of a call with --raw, as the server gets it. */
 function rawKey(cluster, raw) {
   const path = (cluster.isKubectlOld ? "" : "/proxy") + raw;
-  const [, key] = /^\/proxy\/apis?\/.*\/namespaces\/a\/(.*)/.exec(path) ?? refuse("NotFound", path);
+  const [, key] =
+    /^\/proxy\/apis?\/.*\/namespaces\/[^/]+\/(.*)/.exec(path) ?? refuse("NotFound", path);
   return keyFor(key);
 }
 
@@ -86,7 +87,7 @@ function keysOf({ cluster, words: [first, ...others], flags }) {
   if (first.includes("/")) return [first, ...names].map(keyFor);
   if (names.length > 0) return names.map((name) => keyFor(`${first}/${name}`));
 
-  const ofKinds = first.split(",").map(kindOf).flatMap(cluster.all);
+  const ofKinds = cluster.all(...first.split(",").map(kindOf));
   return ofKinds.filter((object) => isSelected(object, flags.l ?? flags.selector)).map(keyOf);
 }
 
@@ -123,39 +124,13 @@ function get(request) {
 }
 
 function patchedLocally(object, patch) {
-  if (!Array.isArray(patch)) return merged(object, patch);
+  if (!Array.isArray(patch)) return merge(object, patch);
   for (const { path, value } of patch) {
     const keys = path.split("/").slice(1);
     const last = keys.pop();
     keys.reduce((parent, key) => parent[key], object)[last] = value ?? undefined;
   }
   return object;
-}
-
-/** A patch of a workload names only the fields of a container that it changes. */
-function withContainers(workload, patch) {
-  const changes = patch.spec?.template?.spec?.containers;
-  if (changes === undefined) return patch;
-
-  const containers = workload.spec.template.spec.containers.map((container) =>
-    merged(container, changes.find(({ name }) => name === container.name) ?? {}),
-  );
-  return merged(patch, { spec: { template: { spec: { containers } } } });
-}
-
-function exec({ cluster, words, flags, input }) {
-  // Nothing here answers as Milvus or etcd would, so `apply` can't count the rows.
-  if (flags.container && words[1] !== "bash")
-    refuse("Forbidden", 'cannot create resource "pods/exec"');
-  const pod = cluster.get(`pod/${words[0]}`);
-  const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])];
-  if (flags.c && !containers.some(({ name }) => name === flags.c))
-    refuse("BadRequest", "no such container");
-  if (words[1] === "sh") return "2048 . 7\n";
-  const task = /\w*/.exec(words.at(-1).split("\n").at(-1))[0];
-  const volume = cluster.volumeOf(pod, "data") ?? cluster.volumeOf(pod, "from");
-  if (task === "unpack") volume.rows = cluster.podFault(task, pod)?.rows ?? input;
-  return { pack: volume.rows, digest: volume.rows, fits: "10000 100" }[task];
 }
 
 /** A Job of the CronJob, which has succeeded at once. */
@@ -194,7 +169,7 @@ const verbs = {
     for (const key of keysOf(request)) request.cluster.patch(key, { spec: { replicas } });
   },
   get,
-  exec,
+  exec: (request) => request.cluster.exec(request),
   version() {},
   "api-versions": () => "v1\n",
   auth() {},
@@ -202,15 +177,14 @@ const verbs = {
   wait() {},
   rollout: ({ cluster, words }) => `${keyOf(cluster.get(keyFor(words[1])))} is rolled out\n`,
   "api-resources": () => emittedResources.join("\n"),
-  config({ words, flags }) {
+  config({ cluster: { context }, words, flags }) {
     const server = "https://127.0.0.1/proxy/";
     if (flags.output)
-      return JSON.stringify({ "current-context": "test", clusters: [{ cluster: { server } }] });
-    return words[0] === "view" ? server : "test\n";
+      return JSON.stringify({ "current-context": context, clusters: [{ cluster: { server } }] });
+    return words[0] === "view" ? server : `${context}\n`;
   },
-  logs: ({ cluster, words }) =>
-    words[0].startsWith("job/") ? "" : cluster.get(`pod/${words[0]}`).log,
-  kustomize: ({ folder, words }) => kustomize(resolve(folder, words[0])),
+  logs: ({ cluster, words }) => cluster.objects.get(`pod/${words[0]}`)?.log,
+  kustomize: ({ read, words }) => kustomize(read, words[0]),
   create({ cluster, words, flags, objects }) {
     const wanted = flags.from ? [jobFrom({ cluster, words, flags })] : objects;
     if (flags.from && "dry-run" in flags) return printed(wanted, flags.o);
@@ -221,34 +195,36 @@ const verbs = {
       : printed(created, flags.o);
   },
   replace({ cluster, objects: [object] }) {
-    cluster.patch(keyOf(object), { metadata: object.metadata, data: null });
-    cluster.patch(keyOf(object), { data: object.data });
+    const { data, metadata } = cluster.get(keyOf(object));
+    const { labels, annotations } = metadata;
+    cluster.patch(keyOf(object), object, false, { data, metadata: { labels, annotations } });
   },
-  apply({ cluster, words, flags, objects }) {
-    if (words[0] === "set-last-applied") return "";
+  apply({ cluster, words, flags, objects, isCutOff }) {
+    if (words[0] === "set-last-applied") {
+      for (const object of objects) {
+        const annotations = { [lastApplied]: JSON.stringify(object) };
+        cluster.patch(keyOf(object), { metadata: { annotations } });
+      }
+      return "";
+    }
     const wanted = objects.filter((one) => isSelected(one, flags.l));
-    const lines = wanted.map((one) => cluster.apply(one, "dry-run" in flags));
-    if (!flags.output) return lines.join("");
+    if (isCutOff) wanted.length = Math.floor(wanted.length / 2);
 
-    const toStored = (one) => {
-      const live = cluster.objects.get(keyOf(one));
-      // Helm keeps what was patched into a container. For kubectl, replacing the list stands in for its record.
-      const isHelms = one.metadata.annotations?.["meta.helm.sh/release-name"] !== undefined;
-      return merged(live, live && isHelms ? withContainers(live, one) : one);
-    };
-    return printJson(cluster, wanted.map(toStored), true);
+    const lines = wanted.map(
+      (one) => `${keyOf(one)} ${cluster.objects.has(keyOf(one)) ? "configured" : "created"}\n`,
+    );
+    const stored = wanted.map((one) => cluster.apply(one, "dry-run" in flags));
+    return flags.output ? printJson(cluster, stored, true) : lines.join("");
   },
-  patch({ cluster, words, flags, folder, objects }) {
+  patch({ cluster, words, flags, read, objects }) {
     const patch = (flags.p?.startsWith('{"') ? JSON.parse : parse)(
-      flags.p ?? readFileSync(resolve(folder, flags["patch-file"]), "utf8"),
+      flags.p ?? read(flags["patch-file"]),
     );
     if (!flags.local) {
       const keys = keysOf({ cluster, words, flags });
       // Only `milvusc apply` sends a list of operations to the server.
       const toMerge = (key) =>
-        Array.isArray(patch)
-          ? patchedLocally(structuredClone(cluster.get(key)), patch)
-          : withContainers(cluster.get(key), patch);
+        Array.isArray(patch) ? patchedLocally(structuredClone(cluster.get(key)), patch) : patch;
       for (const key of keys) cluster.patch(key, toMerge(key), "dry-run" in flags);
       return flags.output ? printJson(cluster, [cluster.get(keys[0])]) : "";
     }
@@ -267,22 +243,25 @@ const verbs = {
   },
   delete({ cluster, words, flags, objects }) {
     if ("dry-run" in flags) return;
-    if (flags.raw) return cluster.delete(rawKey(cluster, flags.raw), objects[0].preconditions);
+    if (flags.raw) return cluster.delete(rawKey(cluster, flags.raw), objects[0]);
     for (const key of [...keysOf({ cluster, words, flags }), ...objects.map(keyOf)])
-      if (cluster.objects.has(key)) cluster.delete(key);
+      if (cluster.objects.has(key)) cluster.delete(key, { keepsPods: flags.cascade === "orphan" });
   },
 };
 
-/** Returns what kubectl prints, or throws a `Refusal`. */
-export function kubectl(cluster, args, folder = ".", input = "") {
+/**
+ * Returns what kubectl prints, or throws a `Refusal`. `files` is a folder, or a function that reads a file. With
+ * `isCutOff`, only the first half of the objects is applied.
+ */
+export function kubectl(cluster, args, files = ".", input = "", isCutOff = false) {
   const { values: flags, positionals } = parseArgs({ args, options, strict: false });
   const [verb, ...words] = positionals;
-  const file =
-    flags.f && (flags.f === "-" ? input : readFileSync(resolve(folder, flags.f), "utf8"));
-  const objects = documentsIn(flags.k ? kustomize(resolve(folder, flags.k)) : (file ?? ""));
+  const read = typeof files === "string" ? readerIn(files) : files;
+  const file = flags.f && (flags.f === "-" ? input : read(flags.f));
+  const objects = documentsIn(flags.k ? kustomize(read, flags.k) : (file ?? ""));
   try {
     if (!(verb in verbs)) throw new Error(`kubectl ${args.join(" ")}`);
-    return verbs[verb]({ cluster, words, flags, folder, input, objects }) ?? "";
+    return verbs[verb]({ cluster, words, flags, read, input, objects, isCutOff }) ?? "";
   } finally {
     if (verb !== "get") cluster.settle();
   }
