@@ -1,14 +1,39 @@
-/** What the locks on Docker and on Kubernetes share. Backups and src/operate/procedures take the same ones. */
+/** What the locks on Docker and on Kubernetes share. The shell scripts for backups take the same ones. */
 
 import { formatTime } from "../../base/host/machine.ts";
 import type { Inspected } from "../cluster/docker/objects.ts";
 import type { Procedure } from "../cluster/observations/observations.ts";
-import type { Environment } from "../cluster/tools.ts";
+import { type Environment, Failure } from "../cluster/tools.ts";
 import { adviseOnUnfinished, nameProcedure } from "../cluster/unfinished.ts";
 import type { Refusal } from "./installer.ts";
 
-export const job = "apply";
-export const finish = "milvusc apply";
+/** What a run takes the lock for. */
+export interface LockedJob {
+  /** Such as `apply`, `rolling upgrade` or `move`. */
+  readonly name: string;
+  /** Tells other people how to finish the job. */
+  readonly finish: string;
+  readonly step: string;
+}
+
+/** It is never unfinished: any later run can start from wherever this one stops. */
+export const applyJob: LockedJob = {
+  name: "apply",
+  finish: "milvusc apply",
+  step: "apply the files",
+};
+
+export interface LockState {
+  readonly procedure: Procedure;
+  /** `upgrade`, `rolling upgrade`, `move`, or another job. */
+  readonly job: string;
+  /** The version from which an unfinished upgrade began. */
+  readonly from: string | undefined;
+  /** The ID of the run that holds the lock. Undefined between two runs of an unfinished job. */
+  readonly run: string | undefined;
+  /** Whether that run is known to have ended, or TAKE_OVER names it. */
+  readonly isOver: boolean;
+}
 
 export function holderOf({ user, machine }: Environment): string {
   return `${user.name}@${machine.name}`;
@@ -44,7 +69,7 @@ export function readProjectRun(lock: Inspected | undefined): LockRun {
 /** Returns the run in the data of a lock on Kubernetes. */
 export function readNamespaceRun(data: Readonly<Record<string, string>> = {}): LockRun {
   // A script that the user started can leave work running, such as the Job of a restore, when its process ends.
-  const namesItsProcess = data.finish?.startsWith(finish) === true;
+  const namesItsProcess = data.finish?.startsWith(applyJob.finish) === true;
   const [holder, processId] = (namesItsProcess && data.holder?.split(", process ")) || [];
   return { id: data.run || undefined, holder, processId: Number(processId) };
 }
@@ -65,12 +90,24 @@ export function isRunOver(
   return start !== undefined && (user.startOf(processId) ?? start) !== start;
 }
 
-/** Returns the label by which `apply` and the scripts see that this run has ended. */
-export function labelProcess({ user }: Environment): Readonly<Record<string, string>> {
-  const { processId } = user;
-  return {
-    "milvusc.process": [processId, user.startOf(processId)].join(" "),
-  };
+/** Returns the value of the label `milvusc.process`, by which other runs see that this one has ended. */
+export function labelProcess({ user }: Environment): string {
+  return [user.processId, user.startOf(user.processId)].join(" ");
+}
+
+/** Returns a refusal if a run holds the lock, or if a job is unfinished that the caller doesn't continue. */
+export function refuseLocked(
+  place: string,
+  { procedure, run, isOver }: LockState,
+  continuesJob: boolean,
+): Refusal | undefined {
+  if (procedure.isUnfinished && !continuesJob) return lockRefusal(place, procedure, run);
+  return isOver ? undefined : lockRefusal(place, { ...procedure, isUnfinished: false }, run);
+}
+
+/** A run that has already shown its plan can only fail. */
+export function throwIfRefused(refusal: Refusal | undefined): void {
+  if (refusal) throw new Failure(refusal.reason, refusal.remedy);
 }
 
 /** `run` is what TAKE_OVER must name. */

@@ -179,7 +179,7 @@ describe.each(targets)("%s", (target) => {
 
   test("a cluster without a record gets one, and nothing else changes", async () => {
     const world = forget(await installed(base));
-    const ofState = [recordTitle, "Secret milvusc-revisions-shop"];
+    const ofState = ["ConfigMap milvusc-record-shop", "Secret milvusc-revisions-shop"];
     expect((await succeed(world)).changed.filter((title) => !ofState.includes(title))).toEqual([]);
     expect(await verdict(stop(world), withVersion("2.6.26"))).toBe("older-milvus");
   });

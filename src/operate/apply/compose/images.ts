@@ -25,7 +25,7 @@ export function listImages(services: readonly Workload[]): readonly string[] {
 }
 
 /** Returns the refusal for an image that could not be pulled, with the engine's reason. */
-export function refuseImage(image: string, { details, message }: Failure): Refusal {
+function refuseImage(image: string, { details, message }: Failure): Refusal {
   const errors = details.filter((line) => /error|denied|invalid/i.test(line));
   const cause = errors.at(-1) ?? details.at(-1) ?? message;
   const usualRemedy = /manifest unknown|not found/i.test(cause)
@@ -54,12 +54,23 @@ export async function pullMissingImages(
     );
     const options =
       platform === undefined || platform.includes("$") ? [] : [`--platform=${platform}`];
-    try {
-      await engine.tools.change([engine.program, "pull", ...options, image]);
-    } catch (error) {
-      if (error instanceof Failure) return [refuseImage(image, error)];
-      throw error;
-    }
+    const refusal = await pullImage(engine, image, options);
+    if (refusal) return [refusal];
   }
   return [];
+}
+
+/** Returns a refusal if the image cannot be pulled. */
+export async function pullImage(
+  { tools, program }: Engine,
+  image: string,
+  options: readonly string[] = [],
+): Promise<Refusal | undefined> {
+  try {
+    await tools.change([program, "pull", ...options, image]);
+    return undefined;
+  } catch (error) {
+    if (error instanceof Failure) return refuseImage(image, error);
+    throw error;
+  }
 }

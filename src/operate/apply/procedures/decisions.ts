@@ -4,7 +4,6 @@ import { listed } from "../../../base/text/lists.ts";
 import { compareVersions } from "../../../catalog/version.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import type { Refusal } from "../installer.ts";
-import { lockRefusal } from "../locks.ts";
 import type { Plan } from "../plan.ts";
 import { downgradeCodes, downgradeRefusal, joinRefusals, refuseChanges } from "../refusals.ts";
 import {
@@ -75,19 +74,6 @@ const versionCodes = [
   "changed-prerelease",
   "unreadable-store",
 ];
-
-/** Returns a refusal if a run holds the lock, or if a job is unfinished that is none of `ownJobs`. */
-export function refuseLocked(
-  cluster: string,
-  { lock }: ProcedureState,
-  ownJobs: readonly string[],
-): Refusal | undefined {
-  if (lock === undefined) return undefined;
-
-  const { procedure, job, run = "none", isOver } = lock;
-  if (procedure.isUnfinished && !ownJobs.includes(job)) return lockRefusal(cluster, procedure, run);
-  return isOver ? undefined : lockRefusal(cluster, { ...procedure, isUnfinished: false }, run);
-}
 
 /** Returns the version from which the upgrade to `to` begins, or has begun. It is `to` if that runs already. */
 export function chooseOldVersion(state: ProcedureState, to: string): string | Refusal {

@@ -10,18 +10,15 @@ import type { Engine } from "../../cluster/docker/engine.ts";
 import { type Inspected, isOneOff, labelOf, projectLabel } from "../../cluster/docker/objects.ts";
 import type { Project } from "../../cluster/docker/project.ts";
 import { parsed } from "../../cluster/output.ts";
-import { procedureInMarkers } from "../../cluster/procedures.ts";
 import { readRootPassword } from "../../cluster/root-password.ts";
 import { identityOf } from "../../cluster/system.ts";
-import type { Environment } from "../../cluster/tools.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
 import { findUnfinishedRename } from "../compose/checkouts.ts";
-import { isRunOver, readProjectRun } from "../locks.ts";
+import { parseProjectLock } from "../compose/lock.ts";
 import { readCopies } from "./docker-copies.ts";
 import {
   findRoleNamed,
   type InstalledRole,
-  type JobLock,
   type ProcedureReader,
   type ProcedureState,
   readImageVersion,
@@ -88,28 +85,10 @@ async function readState(view: View, cluster: Project, project: string): Promise
 
   const roles = containers.flatMap((container) => readRole(container, view) ?? []);
   return {
-    lock: parseLock(lock, jobs, owner, engine.tools.environment),
+    lock: parseProjectLock(lock, jobs, owner, engine.tools.environment),
     roles: uniqueBy(roles, ({ name, image }) => `${name} ${image}`),
     hasStoppedStores: false,
   };
-}
-
-function parseLock(
-  lock: Inspected | undefined,
-  jobs: readonly Inspected[],
-  project: string,
-  environment: Environment,
-): JobLock | undefined {
-  // A backup changes no data, so it need not be finished.
-  const unfinished = jobs.filter(({ Config }) => Config?.Labels?.["milvusc.job"] !== "backup");
-  const procedure = procedureInMarkers([...(lock ? [lock] : []), ...unfinished], project);
-  if (procedure === undefined) return undefined;
-
-  const run = readProjectRun(lock);
-  const isOver = isRunOver(run, environment);
-
-  const [job = procedure.job, from] = procedure.job.split(" from ");
-  return { procedure, job, from: procedure.isUnfinished ? from : undefined, run: run.id, isOver };
 }
 
 /** An application may have a service named `proxy`, so a role that the files lack must also run Milvus. */

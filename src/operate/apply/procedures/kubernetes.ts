@@ -10,17 +10,15 @@ import type { Pod } from "../../cluster/kubernetes/kinds.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../../cluster/kubernetes/namespace.ts";
 import { type KubeObject, titleOf } from "../../cluster/kubernetes/objects.ts";
 import { containersOf } from "../../cluster/kubernetes/pods.ts";
-import { procedureInLock } from "../../cluster/procedures.ts";
 import { readRootPassword } from "../../cluster/root-password.ts";
 import { isStoreClaim } from "../../scripts/kubernetes/claims.ts";
 import { chartDeployments, ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
+import { parseNamespaceLock } from "../kubernetes/lock.ts";
 import { referTo } from "../kubernetes/removal.ts";
-import { isRunOver, readNamespaceRun } from "../locks.ts";
 import {
   type Copy,
   findRoleNamed,
   type InstalledRole,
-  type JobLock,
   markPassedCopies,
   type ProcedureReader,
   type ProcedureState,
@@ -192,19 +190,10 @@ async function readState(view: View, namespace: Namespace): Promise<ProcedureSta
   const isStoppedStore = (workload: KubeObject): boolean =>
     stores.includes(referTo(workload)) && workload.spec?.replicas === 0;
   return {
-    lock: lock && parseLock(lock, namespace),
+    lock: lock && parseNamespaceLock(lock, namespace),
     roles: workloads.flatMap((workload) => readRole(workload, view, instance) ?? []),
     hasStoppedStores: workloads.some(isStoppedStore),
   };
-}
-
-function parseLock({ data = {} }: KubeObject, { tools }: Namespace): JobLock {
-  const procedure = procedureInLock({ data });
-  const run = readNamespaceRun(data);
-  const isOver = isRunOver(run, tools.environment);
-
-  const from = data.unfinished?.match(/^\d+-\d+-\d+$/)?.[0].replaceAll("-", ".");
-  return { procedure, job: procedure.job, from, run: run.id, isOver };
 }
 
 /** Labels get copied, so a role must also have a name that milvusc or the chart gives it, or belong to the resource. */

@@ -9,6 +9,7 @@ import { weighRoom } from "../flow/room.ts";
 import { isAgreed, refuse, type Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { nothingInstalled } from "../installer.ts";
+import { refuseLocked } from "../locks.ts";
 import { type Plan, planOf, withFindings } from "../plan.ts";
 import { refuseNamesake } from "../record/records.ts";
 import { explainRefusals } from "../record/texts.ts";
@@ -24,7 +25,6 @@ import {
   toRefuse,
 } from "./cluster.ts";
 import { decideDeletion, decideRollback } from "./copies.ts";
-import { refuseLocked } from "./decisions.ts";
 import { refuseHotfixes } from "./hotfixes.ts";
 import { decideMove, decideMoveBack } from "./move.ts";
 import { openReader } from "./reader.ts";
@@ -73,13 +73,14 @@ export async function runProcedure(
   const choice = launch ? chooseStep(launch) : ofOption;
   const { name } = session.built.resolved.deployment;
 
+  const { lock } = cluster.state;
   const obstacle =
-    refuseLocked(name, cluster.state, choice?.jobs ?? []) ??
+    (lock && refuseLocked(name, lock, choice?.jobs.includes(lock.job) === true)) ??
     (choice ? refuseEngine(session) : await refuseInPlace(cluster));
   if (obstacle) return refuse(session, [obstacle]);
   if (choice === undefined) return undefined;
 
-  if (cluster.state.lock?.procedure.isUnfinished) session.installer.lock.followsKilledRun = true;
+  if (lock?.procedure.isUnfinished) session.installer.lock.followsKilledRun = true;
   const decision = await choice.decide(cluster);
   if (decision.kind === "skip") return await skipProcedure(cluster, option, decision.why);
   if (decision.kind === "refuse") {

@@ -6,8 +6,9 @@ import { roles } from "../../../catalog/milvus/roles.ts";
 import { compareVersions } from "../../../catalog/version.ts";
 import type { View } from "../../../view/view.ts";
 import type { Exec } from "../../cluster/inside/fetch.ts";
-import type { Container, Procedure } from "../../cluster/observations/observations.ts";
+import type { Container } from "../../cluster/observations/observations.ts";
 import type { RootPassword } from "../../cluster/root-password.ts";
+import type { LockState } from "../locks.ts";
 
 /** Reads one cluster on Docker or on Kubernetes. */
 export interface ProcedureReader {
@@ -60,24 +61,12 @@ export interface Copy {
 }
 
 export interface ProcedureState {
-  readonly lock: JobLock | undefined;
+  readonly lock: LockState | undefined;
   readonly roles: readonly InstalledRole[];
   /** For a cluster without roles: the Milvus that has run last, as the record beside the data says. */
   readonly recordedVersion?: string | undefined;
   /** Whether a script has scaled a store to zero. The cluster then looks as if that store had no replicas. */
   readonly hasStoppedStores: boolean;
-}
-
-export interface JobLock {
-  readonly procedure: Procedure;
-  /** `upgrade`, `rolling upgrade`, `move`, or another job. */
-  readonly job: string;
-  /** The version from which an unfinished upgrade began. */
-  readonly from: string | undefined;
-  /** The ID of the run that holds the lock. Undefined between two runs of an unfinished job. */
-  readonly run: string | undefined;
-  /** Whether that run is known to have ended, or TAKE_OVER names it. */
-  readonly isOver: boolean;
 }
 
 export interface InstalledRole {

@@ -6,13 +6,13 @@
 import { finalStopSeconds } from "../../../../targets/shared/steps.ts";
 import { projectVariables } from "../../../review/changes/procedures/compose-variables.ts";
 import type { View } from "../../../view/view.ts";
+import { ProjectLock } from "../../apply/compose/lock.ts";
 import { catchFailure } from "../../apply/flow/session.ts";
 import type { Engine } from "../../cluster/docker/engine.ts";
 import { type Inspected, labelOf, projectLabel } from "../../cluster/docker/objects.ts";
 import { type Command, Failure } from "../../cluster/tools.ts";
 import { ownServices } from "../../platforms/compose/docker.ts";
 import type { JobRun } from "../job.ts";
-import { ProjectJobLock } from "./lock.ts";
 
 export type MilvusState = "running" | "started, but not healthy" | "down";
 
@@ -20,7 +20,7 @@ export class Site {
   readonly run: JobRun;
   readonly engine: Engine;
   readonly project: string;
-  readonly lock: ProjectJobLock;
+  readonly lock: ProjectLock;
   /** The only services that the job may stop or remove. */
   readonly services: readonly string[];
   /** The image of Milvus. It has bash and GNU's tools, and Docker already has it. */
@@ -42,13 +42,13 @@ export class Site {
     this.milvusProject = project;
     this.services = ownServices(...views);
     this.helperImage = projectVariables(views[0]).helper_image;
-    this.lock = new ProjectJobLock(engine, project, this.helperImage);
+    this.lock = new ProjectLock(engine, project, [this.helperImage]);
     this.#views = views;
   }
 
   async open(job: string): Promise<void> {
     await this.pullMissing([this.helperImage]);
-    await this.lock.take(job, this.run.command);
+    await this.lock.take({ name: job, finish: this.run.command, step: "checks" });
   }
 
   /** Records a step that changes the cluster. */

@@ -4,8 +4,13 @@ import type { Fields } from "../../../base/fields.ts";
 import { describeWithFinalizers } from "../../apply/steps/kubernetes.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { parseObjects } from "../../cluster/kubernetes/reader.ts";
+import {
+  fieldManager,
+  type Propagation,
+  requestDeletion,
+  requestPatch,
+} from "../../cluster/kubernetes/requests.ts";
 import { Failure, failureOf } from "../../cluster/tools.ts";
-import { fieldManager, type Propagation, requestDeletion, requestPatch } from "./requests.ts";
 import { findObject, type Reference, type Site, stopIfInterrupted, waitUntil } from "./site.ts";
 
 /** `null` removes an annotation. */

@@ -2,6 +2,7 @@
 
 import { textAt } from "../../../view/node.ts";
 import type { View } from "../../../view/view.ts";
+import { NamespaceLock } from "../../apply/kubernetes/lock.ts";
 import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
 import type { KubeObject } from "../../cluster/kubernetes/objects.ts";
 import { Failure } from "../../cluster/tools.ts";
@@ -9,7 +10,6 @@ import { ownWorkloads } from "../../scripts/kubernetes/own-workloads.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
 import type { JobRun } from "../job.ts";
 import type { Estimate } from "./estimate.ts";
-import { JobLock } from "./lock.ts";
 
 /** An object as kubectl names it, such as `pvc/data-etcd-0`. The lock and the spare PVCs store such names. */
 export type Reference = string;
@@ -56,7 +56,7 @@ export interface Site {
   readonly own: OwnCluster;
   /** The copy of a PVC is named PVC-suffix. It is `spare` for a migration, and like `2-6-26` for an upgrade. */
   readonly suffix: string;
-  readonly lock: JobLock;
+  readonly lock: NamespaceLock;
   readonly settings: Settings;
   readonly notes: Notes;
   /** Set while the run removes what it has only tried. Ctrl-C doesn't end that. */
@@ -90,7 +90,7 @@ export function openSite(run: JobRun, view: View, options: SiteOptions): Site {
       stores,
       backups: names.flatMap((name) => /^CronJob (\S+)$/.exec(name)?.[1] ?? []),
     },
-    lock: new JobLock(namespace),
+    lock: new NamespaceLock(namespace),
     settings: readSettings((name) => host.variable(name)),
     notes: { stopped: undefined, claims: new Map(), estimates: [] },
   };

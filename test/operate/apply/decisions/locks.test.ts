@@ -15,7 +15,7 @@ const environment = { user: { ...createUser(), name: "ada" }, machine: { name: "
 once.mockRestore();
 
 const [living, dead] = [process.pid, spawnSync("true").pid];
-const ofThisRun = labelProcess(environment)["milvusc.process"];
+const ofThisRun = labelProcess(environment);
 
 const askShell = `. targets/shared/scripts/docker/lock.sh
 container_label() { printenv "label_$2" || true; }

@@ -42,7 +42,7 @@ export class NamespaceMove implements Job {
     // The next run only looks for a killed run's process if this text starts with `milvusc apply`.
     const command = run.script === undefined ? run.command : `run \`${run.script}\``;
     const finish = `${command} in a checkout with this change: ${this.#describeChange()}`;
-    await lock.take({ name: "move", finish });
+    await lock.take({ name: "move", finish, step: "checks" });
     if (!lock.isResumed) await refuseUnlockedMove(site);
     await noteClaims(site);
 

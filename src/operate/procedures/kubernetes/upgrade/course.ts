@@ -2,7 +2,7 @@
 
 import type { UpgradeContext } from "../../../../review/changes/platform.ts";
 import type { View } from "../../../../view/view.ts";
-import { lockRefusal } from "../../../apply/locks.ts";
+import { lockRefusal, throwIfRefused } from "../../../apply/locks.ts";
 import { readOnKubernetes } from "../../../apply/procedures/kubernetes.ts";
 import { procedureInNamespace } from "../../../cluster/procedures.ts";
 import { Failure } from "../../../cluster/tools.ts";
@@ -32,7 +32,7 @@ export async function lockUpgrade(
   suffixes: readonly string[] = [site.suffix],
 ): Promise<void> {
   const { lock, namespace, run } = site;
-  await lock.take({ name: job, finish: run.command });
+  await lock.take({ name: job, finish: run.command, step: "checks" });
   const { unfinished, finish } = lock.data;
   if (unfinished && !suffixes.includes(unfinished))
     throw new Failure("another upgrade is unfinished", [`To finish it, run \`${finish}\`.`]);
@@ -44,10 +44,7 @@ export async function lockUpgrade(
     namespace.list("persistentvolumeclaims"),
   ]);
   const traced = procedureInNamespace({ locks: [], workloads, claims }, namespace.instance);
-  if (traced?.job !== "move") return;
-
-  const { reason, remedy } = lockRefusal(namespace.instance, traced, undefined);
-  throw new Failure(reason, remedy);
+  if (traced?.job === "move") throwIfRefused(lockRefusal(namespace.instance, traced, undefined));
 }
 
 export function isUnfinished({ lock }: Site): boolean {

@@ -2,9 +2,9 @@
 
 import * as z from "zod/mini";
 import type { Ended } from "../../../base/host/machine.ts";
-import type { Namespace } from "../../cluster/kubernetes/namespace.ts";
-import { type KubeObject, pluralize } from "../../cluster/kubernetes/objects.ts";
-import { type Command, Failure, failureOf } from "../../cluster/tools.ts";
+import { type Command, Failure, failureOf } from "../tools.ts";
+import type { Namespace } from "./namespace.ts";
+import { type KubeObject, pluralize } from "./objects.ts";
 
 /** What becomes of the objects that the deleted one owns, such as its pods. */
 export type Propagation = "Background" | "Foreground" | "Orphan";
