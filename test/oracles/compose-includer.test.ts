@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import * as paths from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { ComposeFiles } from "../../src/operate/procedures/docker/compose-files.ts";
+import { ComposeFiles } from "../../src/operate/jobs/docker/compose-files.ts";
 import { get } from "../../src/view/node.ts";
 import { known } from "../../src/view/value.ts";
 import { loadYaml } from "../../src/view/yaml.ts";

@@ -59,11 +59,11 @@ const siblings = {
   "src/review/check": ["includers", "changes", "lint", "repository", "guard"],
   "src/review/fix": ["changes", "lint", "repository", "guard", "check"],
   "src/operate/cluster": [],
-  "src/operate/scripts": ["platforms"],
+  "src/operate/scripts": [],
   "src/operate/platforms": ["scripts"],
   "src/operate/doctor": ["cluster", "platforms"],
-  "src/operate/procedures": ["cluster", "scripts", "platforms", "apply"],
-  "src/operate/apply": ["cluster", "scripts", "platforms", "doctor", "procedures"],
+  "src/operate/apply": ["cluster", "scripts", "platforms", "doctor"],
+  "src/operate/jobs": ["cluster", "scripts", "platforms", "doctor", "apply"],
 };
 
 test("inside a part, a folder only imports the folders that it's built on", () => {
@@ -94,7 +94,7 @@ test.each([
   ],
   [
     "`apply` only reaches the doctor's collectors through observe.ts",
-    /^src\/(?:operate\/(?:apply|procedures)\/|cli\/apply\/|operate\/doctor\/(?!collect\/|observe\.ts))/,
+    /^src\/(?:operate\/(?:apply|jobs)\/|cli\/apply\/|operate\/doctor\/(?!collect\/|observe\.ts))/,
     /^src\/operate\/doctor\/collect\//,
   ],
 ])("%s", (_, importer, imported) => {

@@ -3,9 +3,7 @@
 import type { Verdict } from "../../base/diagnostics/verdict.ts";
 import type { Machine } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
-import { applyCluster } from "../../operate/apply/flow/apply.ts";
 import { readEarlierCluster } from "../../operate/apply/flow/changed-meaning.ts";
-import { stopCluster } from "../../operate/apply/flow/destroy.ts";
 import { createDoctor } from "../../operate/apply/flow/doctor.ts";
 import type { Session } from "../../operate/apply/flow/session.ts";
 import { openInstaller } from "../../operate/apply/installers.ts";
@@ -18,6 +16,8 @@ import {
 } from "../../operate/apply/report.ts";
 import { Failure, Interruption } from "../../operate/cluster/tools.ts";
 import { watchCalls } from "../../operate/cluster/waiting.ts";
+import { applyCluster } from "../../operate/jobs/apply.ts";
+import { stopCluster } from "../../operate/jobs/destroy.ts";
 import type { Launch } from "../../operate/scripts/launch.ts";
 import { planCompiled } from "../build/folders.ts";
 import { type Call, exitCodeOf, retyped, workspaceOf } from "../command.ts";

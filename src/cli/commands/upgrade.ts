@@ -18,13 +18,9 @@ import { gitOpsOf } from "../../ir/gitops.ts";
 import type { Resolved } from "../../ir/origins.ts";
 import { adviseCommand, repeatChoice } from "../../operate/cluster/advice.ts";
 import { findOutputFolder } from "../../operate/cluster/folder.ts";
+import { loadTarget } from "../../operate/platforms/upgrade-target.ts";
 import { scriptName } from "../../operate/scripts/upgrade/commands.ts";
-import {
-  loadTarget,
-  type Plan,
-  planUpgrade,
-  type Refusal,
-} from "../../operate/scripts/upgrade/plan.ts";
+import { type Plan, planUpgrade, type Refusal } from "../../operate/scripts/upgrade/plan.ts";
 import { compilerFor, openProgram } from "../../operate/scripts/upgrade/program.ts";
 import { renderJson, renderMarkdown, renderPretty } from "../../operate/scripts/upgrade/render.ts";
 import { findBasicObstacle } from "../../operate/scripts/upgrade/rolling.ts";

@@ -1,7 +1,8 @@
 /** The record keeps enough: what two views show of a risk to the data or the login, their summaries show too. */
+
 import { expect, test } from "vitest";
 import { compareSummaries, summarizeView } from "../../../src/operate/apply/record/summary.ts";
-import { loadTarget } from "../../../src/operate/scripts/upgrade/plan.ts";
+import { loadTarget } from "../../../src/operate/platforms/upgrade-target.ts";
 import { changeKinds, compareViews } from "../../../src/review/changes/compare.ts";
 import { holdsWhileStopped } from "../../../src/review/changes/guards.ts";
 import { targetEntries } from "../../../src/review/targets.ts";

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { countDataDrives } from "../../../src/operate/procedures/kubernetes/move/buckets.ts";
+import { countDataDrives } from "../../../src/operate/jobs/kubernetes/move/buckets.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { edited, kubernetesMoves, on, scriptedPlainly } from "./kubernetes-scripts.ts";
 

@@ -2,6 +2,7 @@
  * `milvusc upgrade` finds a plan from each valid program to the newest Milvus, for each target. No step leaves data
  * behind or is rejected, and the final program has no errors.
  */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
@@ -12,7 +13,8 @@ import { check, resolve } from "../../../src/compiler/compile.ts";
 import type { Target } from "../../../src/compiler/target.ts";
 import { dataLine } from "../../../src/ir/data-line.ts";
 import type { Resolved } from "../../../src/ir/origins.ts";
-import { loadTarget, planVersions } from "../../../src/operate/scripts/upgrade/plan.ts";
+import { loadTarget } from "../../../src/operate/platforms/upgrade-target.ts";
+import { planVersions } from "../../../src/operate/scripts/upgrade/plan.ts";
 import type { Compile } from "../../../src/operate/scripts/upgrade/rewrite.ts";
 import type { ClusterVersion } from "../../../src/operate/scripts/upgrade/versions.ts";
 import { compareViews } from "../../../src/review/changes/compare.ts";

@@ -1,4 +1,4 @@
-/** Finds the copies of a Compose project, and reads their states. src/operate/procedures/docker writes them. */
+/** Finds the copies of a Compose project, and reads their states. src/operate/jobs/docker writes them. */
 import * as z from "zod/mini";
 import { findLine } from "../../../catalog/version.ts";
 import { isMilvus } from "../../cluster/docker/containers.ts";

@@ -1,4 +1,4 @@
-/** Reads the markers of the jobs in src/operate/procedures/docker, and the containers of the project. */
+/** Reads the markers of the jobs in src/operate/jobs/docker, and the containers of the project. */
 
 import * as z from "zod/mini";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";

@@ -1,4 +1,4 @@
-/** Reads the lock, the records and the spare PVCs of the jobs in src/operate/procedures/kubernetes. */
+/** Reads the lock, the records and the spare PVCs of the jobs in src/operate/jobs/kubernetes. */
 
 import * as z from "zod/mini";
 import { fieldsOf, listOf } from "../../../base/fields.ts";

@@ -1,4 +1,4 @@
-/** What the plan of an upgrade says about Compose. src/operate/procedures/docker/upgrade.ts carries it out. */
+/** What the plan of an upgrade says about Compose. src/operate/jobs/docker/upgrade.ts carries it out. */
 
 import { listed } from "../../../base/text/lists.ts";
 import type { Upgrading } from "../../../review/changes/platform.ts";

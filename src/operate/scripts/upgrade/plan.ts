@@ -1,20 +1,17 @@
 /** Plans the upgrade of a cluster with data: which versions it goes through, and what to do for each. */
 
-import { type Diagnostic, invariant } from "../../../base/diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import { productOf } from "../../../catalog/products.ts";
 import { compareVersions, isAtLeast, lineName, lineOf } from "../../../catalog/version.ts";
 import { findPrerelease } from "../../../compiler/passes/queries.ts";
 import type { Resolved } from "../../../ir/origins.ts";
 import { contextOf } from "../../../ir/target-settings.ts";
-import { filesFor } from "../../../review/changes/files/snapshot.ts";
 import { comparisonOf } from "../../../review/changes/pair.ts";
-import type { Platform, ProcedureObstacle, TargetEntry } from "../../../review/changes/platform.ts";
+import type { Platform, ProcedureObstacle } from "../../../review/changes/platform.ts";
 import type { Step } from "../../../review/changes/step.ts";
 import { isSameDisk } from "../../../view/compare-stores.ts";
 import type { View } from "../../../view/view.ts";
-import { loadPlatform } from "../../platforms/index.ts";
-import { withoutContext } from "../kubernetes/workloads.ts";
 import type { ScriptedUpgrade } from "../launchers.ts";
 import { withAllows } from "./allows.ts";
 import { handOver } from "./handover.ts";
@@ -71,20 +68,6 @@ export interface Refusal {
   readonly help?: string;
   /** Errors in the new version that need a decision by the user. */
   readonly diagnostics?: readonly Diagnostic[];
-}
-
-/** The parts of a request that depend on the target. */
-export async function loadTarget(
-  entry: TargetEntry,
-): Promise<Pick<UpgradeRequest, "platform" | "viewOf">> {
-  const [target, reader] = [await entry.load(), await entry.reader()];
-  const viewOf = (cluster: Resolved) => {
-    const files = filesFor(cluster, target);
-    const { value } = reader.read(files, { milvus: cluster.deployment.milvusVersion });
-    invariant(value !== undefined, `${entry.name} cannot read its own output`);
-    return withoutContext(value);
-  };
-  return { platform: await loadPlatform(entry), viewOf };
 }
 
 export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan | Refusal {

@@ -1,5 +1,12 @@
 /** When `apply` may upgrade or roll back, and what it takes for a copy that it may delete. */
 import { expect, test } from "vitest";
+import { findCopies as findVolumes } from "../../../../src/operate/apply/procedures/docker-copies.ts";
+import { findCopies as findClaims } from "../../../../src/operate/apply/procedures/kubernetes.ts";
+import {
+  describeStorage,
+  markPassedCopies,
+  parseCopyState,
+} from "../../../../src/operate/apply/procedures/state.ts";
 import {
   chooseOldVersion,
   chooseRollback,
@@ -8,14 +15,7 @@ import {
   refuseSecondCopy,
   settledCodes,
   settlePlan,
-} from "../../../../src/operate/apply/procedures/decisions.ts";
-import { findCopies as findVolumes } from "../../../../src/operate/apply/procedures/docker-copies.ts";
-import { findCopies as findClaims } from "../../../../src/operate/apply/procedures/kubernetes.ts";
-import {
-  describeStorage,
-  markPassedCopies,
-  parseCopyState,
-} from "../../../../src/operate/apply/procedures/state.ts";
+} from "../../../../src/operate/jobs/planning/decisions.ts";
 
 const unfinished = (job, from, isOver = true) => ({
   procedure: { job, isUnfinished: true },

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { renderNotice } from "../../../../src/base/diagnostics/notice.ts";
 import { weighRoom } from "../../../../src/operate/apply/flow/room.ts";
 import { describeDryRun, refuseRank } from "../../../../src/operate/apply/flow/verdict.ts";
-import { loadTarget } from "../../../../src/operate/scripts/upgrade/plan.ts";
+import { loadTarget } from "../../../../src/operate/platforms/upgrade-target.ts";
 import { handoverGap } from "../../../../src/review/changes/searches.ts";
 import { partsNamed } from "../../../../src/review/changes/subject.ts";
 import { targetEntries } from "../../../../src/review/targets.ts";

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { normalizeKey } from "../../../../src/catalog/configuration.ts";
-import { takeBaseline, verifyResult } from "../../../../src/operate/apply/procedures/verify.ts";
 import { Engine } from "../../../../src/operate/cluster/docker/engine.ts";
 import { endOfReply } from "../../../../src/operate/cluster/inside/rest.ts";
+import { takeBaseline, verifyResult } from "../../../../src/operate/jobs/planning/verify.ts";
 import { known } from "../../../../src/view/value.ts";
 
 const container = {

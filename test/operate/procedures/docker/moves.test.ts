@@ -2,7 +2,7 @@
 import { symlinkSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { cksum } from "../../../../src/operate/procedures/cksum.ts";
+import { cksum } from "../../../../src/operate/jobs/cksum.ts";
 import { finalStopSeconds } from "../../../../targets/shared/steps.ts";
 import { messagesOf } from "../../../support/printed.ts";
 import {

@@ -1,6 +1,6 @@
 /**
  * Describes an adoption: the move of a cluster and its data from Docker Compose to Kubernetes manifests. The stores and
- * the version of Milvus must stay the same. Its stages are in src/operate/procedures/kubernetes/move/adoption.ts.
+ * the version of Milvus must stay the same. Its stages are in src/operate/jobs/kubernetes/move/adoption.ts.
  */
 
 import { listed } from "../../../../base/text/lists.ts";

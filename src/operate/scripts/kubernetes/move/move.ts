@@ -1,6 +1,6 @@
 /**
  * Describes the migration of a cluster's data within one namespace, when PVCs get another storage class or size, or
- * stores another number of replicas. Its stages are in src/operate/procedures/kubernetes/move.
+ * stores another number of replicas. Its stages are in src/operate/jobs/kubernetes/move.
  */
 
 import { wrap } from "../../../../base/diagnostics/render/style.ts";

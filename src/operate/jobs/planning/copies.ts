@@ -2,8 +2,9 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import type { View } from "../../../view/view.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import { type Copy, describeCopy, describeStorage } from "../../apply/procedures/state.ts";
 import { externalStores } from "../../scripts/upgrade/notes.ts";
-import type { Refusal } from "../installer.ts";
 import {
   applyCommand,
   type Decision,
@@ -15,7 +16,6 @@ import {
 } from "./cluster.ts";
 import { chooseRollback, refuseStopped, settledCodes } from "./decisions.ts";
 import { withInstalledRoles } from "./installed-roles.ts";
-import { type Copy, describeCopy, describeStorage } from "./state.ts";
 
 /** Returns the way back to the version that the program has again. */
 export async function decideRollback(cluster: ProcedureSession): Promise<Decision> {

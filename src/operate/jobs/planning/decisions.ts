@@ -3,16 +3,21 @@
 import { listed } from "../../../base/text/lists.ts";
 import { compareVersions } from "../../../catalog/version.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
-import type { Refusal } from "../installer.ts";
-import type { Plan } from "../plan.ts";
-import { downgradeCodes, downgradeRefusal, joinRefusals, refuseChanges } from "../refusals.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import type { Plan } from "../../apply/plan.ts";
 import {
   type Copy,
   describeCopy,
   findOldestVersion,
   isEarlier,
   type ProcedureState,
-} from "./state.ts";
+} from "../../apply/procedures/state.ts";
+import {
+  downgradeCodes,
+  downgradeRefusal,
+  joinRefusals,
+  refuseChanges,
+} from "../../apply/refusals.ts";
 
 /** These objects are deleted and created again. */
 const recreationCodes = ["immutable-field", "rejected-object"];

@@ -2,20 +2,22 @@
 
 import { findRenames } from "../../../review/changes/renames.ts";
 import { nameInProgram } from "../../../view/groups.ts";
+import type { ProcedureOption } from "../../apply/flow/request.ts";
+import { weighRoom } from "../../apply/flow/room.ts";
+import { isAgreed, refuse, type Session } from "../../apply/flow/session.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import { nothingInstalled } from "../../apply/installer.ts";
+import { refuseLocked } from "../../apply/locks.ts";
+import { type Plan, planOf, withFindings } from "../../apply/plan.ts";
+import { openReader } from "../../apply/procedures/reader.ts";
+import { mentionCopies } from "../../apply/procedures/state.ts";
+import { refuseNamesake } from "../../apply/record/records.ts";
+import { explainRefusals } from "../../apply/record/texts.ts";
+import { renderPlan } from "../../apply/render.ts";
+import type { Outcome } from "../../apply/report.ts";
+import { withTeamFindings } from "../../apply/teamwork/check.ts";
+import { loadTarget } from "../../platforms/upgrade-target.ts";
 import { commandOf, type Launch } from "../../scripts/launch.ts";
-import { loadTarget } from "../../scripts/upgrade/plan.ts";
-import type { ProcedureOption } from "../flow/request.ts";
-import { weighRoom } from "../flow/room.ts";
-import { isAgreed, refuse, type Session } from "../flow/session.ts";
-import type { Refusal } from "../installer.ts";
-import { nothingInstalled } from "../installer.ts";
-import { refuseLocked } from "../locks.ts";
-import { type Plan, planOf, withFindings } from "../plan.ts";
-import { refuseNamesake } from "../record/records.ts";
-import { explainRefusals } from "../record/texts.ts";
-import { renderPlan } from "../render.ts";
-import type { Outcome } from "../report.ts";
-import { withTeamFindings } from "../teamwork/check.ts";
 import {
   applyCommand,
   type Decision,
@@ -27,10 +29,8 @@ import {
 import { decideDeletion, decideRollback } from "./copies.ts";
 import { refuseHotfixes } from "./hotfixes.ts";
 import { decideMove, decideMoveBack } from "./move.ts";
-import { openReader } from "./reader.ts";
 import { runJob } from "./run.ts";
 import { decideStep } from "./scripted.ts";
-import { mentionCopies } from "./state.ts";
 import { decideCopy, decideRolling, refuseInPlace } from "./upgrade.ts";
 import { withNextEdit } from "./versions.ts";
 

@@ -1,19 +1,10 @@
 /** The procedure of `milvusc stop` and `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
-import { listed } from "../../../base/text/lists.ts";
-import { nameCluster } from "../../../review/changes/headings.ts";
-import { adviseCommand } from "../../cluster/advice.ts";
-import { Failure } from "../../cluster/tools.ts";
-import type { Destruction, StopCommand } from "../installer.ts";
-import { withKeptCopies } from "../procedures/notes.ts";
-import { openReader } from "../procedures/reader.ts";
-import { warnBeforeStop } from "../record/long-stop.ts";
-import { renderDestruction, renderSections } from "../render.ts";
-import type { Outcome } from "../report.ts";
-import { printStep } from "../steps/print.ts";
-import { createRun } from "./finding.ts";
-import { readDestruction, recordInstalled } from "./record.ts";
-import { endRevision } from "./revisions.ts";
+import { listed } from "../../base/text/lists.ts";
+import { nameCluster } from "../../review/changes/headings.ts";
+import { createRun } from "../apply/flow/finding.ts";
+import { readDestruction, recordInstalled } from "../apply/flow/record.ts";
+import { endRevision } from "../apply/flow/revisions.ts";
 import {
   isAgreed,
   refuse,
@@ -21,8 +12,17 @@ import {
   requireSamePlan,
   type Session,
   withLock,
-} from "./session.ts";
-import { nameGaps } from "./verdict.ts";
+} from "../apply/flow/session.ts";
+import { nameGaps } from "../apply/flow/verdict.ts";
+import type { Destruction, StopCommand } from "../apply/installer.ts";
+import { openReader } from "../apply/procedures/reader.ts";
+import { warnBeforeStop } from "../apply/record/long-stop.ts";
+import { renderDestruction, renderSections } from "../apply/render.ts";
+import type { Outcome } from "../apply/report.ts";
+import { printStep } from "../apply/steps/print.ts";
+import { adviseCommand } from "../cluster/advice.ts";
+import { Failure } from "../cluster/tools.ts";
+import { withKeptCopies } from "./planning/notes.ts";
 
 export async function stopCluster(session: Session, command: StopCommand): Promise<Outcome> {
   const isStop = command === "stop";
@@ -105,7 +105,7 @@ function listAffected({ removed, stopped = [] }: Destruction): readonly string[]
 async function requireNoOrphans({ cluster, built }: Session): Promise<void> {
   if (cluster.kind === "project") return;
 
-  const { findComponents } = await import("../../cluster/kubernetes/components.ts");
+  const { findComponents } = await import("../cluster/kubernetes/components.ts");
   const objects = await cluster.list("deployments,statefulsets,pods");
   const names = findComponents(objects, cluster, built.view)
     .workloads.filter(

@@ -13,15 +13,15 @@ import {
 } from "../../../review/changes/files/snapshot.ts";
 import { contentOf } from "../../../review/repository/files/sources.ts";
 import { readEnvFiles } from "../../../view/project/env-files.ts";
+import { type FieldChange, printField } from "../../apply/fields.ts";
+import { findEarlierOutput } from "../../apply/flow/guard.ts";
+import type { Installed } from "../../apply/installer.ts";
+import { openInstaller } from "../../apply/installers.ts";
+import type { Plan } from "../../apply/plan.ts";
 import type { Built } from "../../cluster/built.ts";
 import { openCluster } from "../../cluster/cluster.ts";
 import { readDeployment } from "../../cluster/deployment.ts";
 import { Failure } from "../../cluster/tools.ts";
-import { type FieldChange, printField } from "../fields.ts";
-import { findEarlierOutput } from "../flow/guard.ts";
-import type { Installed } from "../installer.ts";
-import { openInstaller } from "../installers.ts";
-import type { Plan } from "../plan.ts";
 import type { Procedure, ProcedureSession } from "./cluster.ts";
 import { compileProgram, withVersion } from "./versions.ts";
 

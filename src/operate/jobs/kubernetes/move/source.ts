@@ -2,7 +2,6 @@
 
 import type { Comparison } from "../../../../review/changes/pair.ts";
 import { currentText } from "../../../../view/value.ts";
-import { refuseMoveBesideCopy } from "../../../apply/procedures/decisions.ts";
 import { readCopies } from "../../../apply/procedures/docker-copies.ts";
 import { chooseEngine } from "../../../cluster/docker/engine.ts";
 import { Failure } from "../../../cluster/tools.ts";
@@ -12,6 +11,7 @@ import { helperCommand, recordOldLocation, requireNoWriters } from "../../docker
 import { MoveFolders } from "../../docker/move-folders.ts";
 import { Site } from "../../docker/site.ts";
 import type { JobRun } from "../../job.ts";
+import { refuseMoveBesideCopy } from "../../planning/decisions.ts";
 import { locateSnapshot, type Sender } from "./receivers.ts";
 
 /** Returns undefined if this checkout has no compose.yaml to migrate from. */

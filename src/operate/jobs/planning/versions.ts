@@ -12,18 +12,14 @@ import {
   lineOf,
 } from "../../../catalog/version.ts";
 import { Sources } from "../../../review/repository/files/sources.ts";
-import {
-  loadTarget,
-  planVersions,
-  type UpgradeRequest,
-  upgradePath,
-} from "../../scripts/upgrade/plan.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import { findOldestVersion } from "../../apply/procedures/state.ts";
+import { loadTarget } from "../../platforms/upgrade-target.ts";
+import { planVersions, type UpgradeRequest, upgradePath } from "../../scripts/upgrade/plan.ts";
 import { compilerFor, openProgram } from "../../scripts/upgrade/program.ts";
 import { rewrite, sameClusterIn } from "../../scripts/upgrade/rewrite.ts";
 import { type ClusterVersion, successorsAt } from "../../scripts/upgrade/versions.ts";
-import type { Refusal } from "../installer.ts";
 import { applyCommand, type ProcedureSession } from "./cluster.ts";
-import { findOldestVersion } from "./state.ts";
 
 export interface Program extends Pick<UpgradeRequest, "platform" | "viewOf" | "compile"> {
   readonly current: ClusterVersion;

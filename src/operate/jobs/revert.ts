@@ -1,18 +1,18 @@
 /** Applies the files of an earlier revision again: after a change has failed, or for `--revision`. */
 
-import { pathWord } from "../../../base/text/shell.ts";
-import { fileOf } from "../../../review/guard/destinations.ts";
-import { Failure } from "../../cluster/tools.ts";
-import type { Diagnosis } from "../../doctor/diagnosis.ts";
-import type { Breakdown } from "../breakdown.ts";
-import type { Outcome } from "../report.ts";
-import { readWholePlan } from "./changed-meaning.ts";
-import { type Conclusion, conclude } from "./conclusion.ts";
-import type { Fallback } from "./fallback.ts";
-import { createRun, watchOf } from "./finding.ts";
-import { recordEnd, recordStart } from "./record.ts";
-import { readArchive, recordOutcome } from "./revisions.ts";
-import { catchFailure, type Session, withLock } from "./session.ts";
+import { pathWord } from "../../base/text/shell.ts";
+import { fileOf } from "../../review/guard/destinations.ts";
+import type { Breakdown } from "../apply/breakdown.ts";
+import { readWholePlan } from "../apply/flow/changed-meaning.ts";
+import { type Conclusion, conclude } from "../apply/flow/conclusion.ts";
+import type { Fallback } from "../apply/flow/fallback.ts";
+import { createRun, watchOf } from "../apply/flow/finding.ts";
+import { recordEnd, recordStart } from "../apply/flow/record.ts";
+import { readArchive, recordOutcome } from "../apply/flow/revisions.ts";
+import { catchFailure, type Session, withLock } from "../apply/flow/session.ts";
+import type { Outcome } from "../apply/report.ts";
+import { Failure } from "../cluster/tools.ts";
+import type { Diagnosis } from "../doctor/diagnosis.ts";
 
 export interface FailedChange {
   readonly revision: number;

@@ -1,6 +1,7 @@
 /** Counts the rows of each collection, and compares two counts. */
 import * as z from "zod/mini";
 import { counted } from "../../../base/text/lists.ts";
+import { type Connection, requestSeconds } from "../../apply/procedures/client.ts";
 import { errorCodes, type Request, type Result } from "../../cluster/inside/rest.ts";
 import {
   type Collection,
@@ -10,7 +11,6 @@ import {
   namesIn,
   scratchTimeOf,
 } from "../../cluster/inside/rest-api.ts";
-import { type Connection, requestSeconds } from "./client.ts";
 
 const number = z.coerce.number();
 const queriedCount = z.tuple([z.object({ "count(*)": number })]);

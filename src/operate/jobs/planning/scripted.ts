@@ -2,8 +2,9 @@
 
 import { compareVersions } from "../../../catalog/version.ts";
 import type { View } from "../../../view/view.ts";
+import { outdatedScript } from "../../apply/procedures/launch.ts";
+import { findOldestVersion } from "../../apply/procedures/state.ts";
 import { Failure } from "../../cluster/tools.ts";
-import type { Task } from "../../procedures/job.ts";
 import {
   hashOfFiles,
   type Launch,
@@ -11,6 +12,7 @@ import {
   type UpgradeChange,
 } from "../../scripts/launch.ts";
 import { planVersions } from "../../scripts/upgrade/plan.ts";
+import type { Task } from "../job.ts";
 import {
   type Decision,
   type Procedure,
@@ -21,9 +23,7 @@ import {
 import { refuseOtherDisks } from "./copies.ts";
 import { explainSpentCopy, settledCodes } from "./decisions.ts";
 import { withInstalledRoles } from "./installed-roles.ts";
-import { outdatedScript } from "./launch.ts";
 import { decideMove, decideMoveBack } from "./move.ts";
-import { findOldestVersion } from "./state.ts";
 import { compileProgram, refuseLeap } from "./versions.ts";
 
 export async function decideStep(cluster: ProcedureSession, launch: Launch): Promise<Decision> {

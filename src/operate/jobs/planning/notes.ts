@@ -2,13 +2,18 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { compareVersions } from "../../../catalog/version.ts";
+import type { Session } from "../../apply/flow/session.ts";
+import type { Destruction } from "../../apply/installer.ts";
+import { type Plan, withFindings } from "../../apply/plan.ts";
+import { openReader } from "../../apply/procedures/reader.ts";
+import {
+  type Copy,
+  describeCopy,
+  describeStorage,
+  mentionCopies,
+} from "../../apply/procedures/state.ts";
 import { Failure } from "../../cluster/tools.ts";
-import type { Session } from "../flow/session.ts";
-import type { Destruction } from "../installer.ts";
-import { type Plan, withFindings } from "../plan.ts";
 import { applyCommand, describeCopyTime } from "./cluster.ts";
-import { openReader } from "./reader.ts";
-import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state.ts";
 
 const notice = defineNotices({
   "unread-copies": {

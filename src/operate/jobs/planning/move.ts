@@ -12,10 +12,12 @@ import { linesOfStep, type Step } from "../../../review/changes/step.ts";
 import { planBuild } from "../../../review/guard/plan.ts";
 import { currentText } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
-import type { Refusal } from "../installer.ts";
-import type { Plan } from "../plan.ts";
-import { listDisks } from "../record/records.ts";
-import { refuseOutdatedSource } from "../record/texts.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import type { Plan } from "../../apply/plan.ts";
+import { outdatedScript, selectOutput } from "../../apply/procedures/launch.ts";
+import { openReader } from "../../apply/procedures/reader.ts";
+import { listDisks } from "../../apply/record/records.ts";
+import { refuseOutdatedSource } from "../../apply/record/texts.ts";
 import {
   applyCommand,
   type Decision,
@@ -26,8 +28,6 @@ import {
   toRun,
 } from "./cluster.ts";
 import { ofRunningMilvus, refuseMoveBesideCopy, refuseStopped, settledCodes } from "./decisions.ts";
-import { outdatedScript, selectOutput } from "./launch.ts";
-import { openReader } from "./reader.ts";
 
 /** Returns the move from the earlier output to the program. Without such output, the cluster is the old side. */
 export async function decideMove(cluster: ProcedureSession): Promise<Decision> {

@@ -1,15 +1,20 @@
 /** Asks Milvus before and after a procedure, and decides whether its rows and its login are what they should be. */
 
 import { listed } from "../../../base/text/lists.ts";
+import type { Conclusion } from "../../apply/flow/conclusion.ts";
+import { createRun } from "../../apply/flow/finding.ts";
+import type { Session } from "../../apply/flow/session.ts";
+import {
+  acceptsDefaultPassword,
+  connectAs,
+  logIn,
+  requireValidToken,
+} from "../../apply/procedures/login.ts";
+import { openReader } from "../../apply/procedures/reader.ts";
+import type { Outcome } from "../../apply/report.ts";
+import { unknownPassword } from "../../apply/secrets/set-password.ts";
 import { Failure } from "../../cluster/tools.ts";
-import type { Conclusion } from "../flow/conclusion.ts";
-import { createRun } from "../flow/finding.ts";
-import type { Session } from "../flow/session.ts";
-import type { Outcome } from "../report.ts";
-import { unknownPassword } from "../secrets/set-password.ts";
 import type { Procedure } from "./cluster.ts";
-import { acceptsDefaultPassword, connectAs, logIn, requireValidToken } from "./login.ts";
-import { openReader } from "./reader.ts";
 import {
   type Count,
   type CountChange,

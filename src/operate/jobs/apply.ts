@@ -1,35 +1,24 @@
 /** The procedure of `milvusc apply`: read, check, show, ask, lock, try, run, wait, and ask the doctor. */
 
-import { isChange } from "../../../review/guard/file-states.ts";
-import type { BuildPlan } from "../../../review/guard/plan.ts";
-import { Timeout } from "../carry-out.ts";
-import { type Plan, withFindings } from "../plan.ts";
-import { settledCodes, settlePlan } from "../procedures/decisions.ts";
-import { adviseOnUpgrade, findUpgradedVersion, withUpgradeNotes } from "../procedures/notes.ts";
-import { takeBaseline, verifyResult } from "../procedures/verify.ts";
-import { explainRefusals } from "../record/texts.ts";
-import { renderPlan } from "../render.ts";
-import type { Outcome } from "../report.ts";
-import { printPasswordCommand } from "../secrets/generation.ts";
-import { printStep } from "../steps/print.ts";
-import { refuseIfStale, withTeamFindings } from "../teamwork/check.ts";
-import { describeAccess } from "./access.ts";
-import { readWholePlan } from "./changed-meaning.ts";
-import { conclude } from "./conclusion.ts";
-import { alreadyBroken, type Fallback, findFallback, isBroken } from "./fallback.ts";
-import { createRun } from "./finding.ts";
+import { isChange } from "../../review/guard/file-states.ts";
+import type { BuildPlan } from "../../review/guard/plan.ts";
+import { Timeout } from "../apply/carry-out.ts";
+import { describeAccess } from "../apply/flow/access.ts";
+import { readWholePlan } from "../apply/flow/changed-meaning.ts";
+import { conclude } from "../apply/flow/conclusion.ts";
+import { alreadyBroken, type Fallback, findFallback, isBroken } from "../apply/flow/fallback.ts";
+import { createRun } from "../apply/flow/finding.ts";
 import {
   isStoppedByEarlierOutput,
   planWithoutEarlierOutput,
   reportBuild,
   warnOfEarlierOutput,
-} from "./guard.ts";
-import { checkLoadedReplicas, checkSecretsInUse, weighOutages } from "./outages.ts";
-import { recordEnd, recordStart, refreshRecord } from "./record.ts";
-import { refuseBuild } from "./refused-build.ts";
-import { describeUneditedFile, openRequestedRevision, revertChange } from "./revert.ts";
-import { describeRun, recordOutcome, recordWorking } from "./revisions.ts";
-import { weighRoom } from "./room.ts";
+} from "../apply/flow/guard.ts";
+import { checkLoadedReplicas, checkSecretsInUse, weighOutages } from "../apply/flow/outages.ts";
+import { recordEnd, recordStart, refreshRecord } from "../apply/flow/record.ts";
+import { refuseBuild } from "../apply/flow/refused-build.ts";
+import { describeRun, recordOutcome, recordWorking } from "../apply/flow/revisions.ts";
+import { weighRoom } from "../apply/flow/room.ts";
 import {
   catchFailure,
   isAgreed,
@@ -39,8 +28,19 @@ import {
   type Session,
   tryOut,
   withLock,
-} from "./session.ts";
-import { describeDryRun, refuseRank } from "./verdict.ts";
+} from "../apply/flow/session.ts";
+import { describeDryRun, refuseRank } from "../apply/flow/verdict.ts";
+import { type Plan, withFindings } from "../apply/plan.ts";
+import { explainRefusals } from "../apply/record/texts.ts";
+import { renderPlan } from "../apply/render.ts";
+import type { Outcome } from "../apply/report.ts";
+import { printPasswordCommand } from "../apply/secrets/generation.ts";
+import { printStep } from "../apply/steps/print.ts";
+import { refuseIfStale, withTeamFindings } from "../apply/teamwork/check.ts";
+import { settledCodes, settlePlan } from "./planning/decisions.ts";
+import { adviseOnUpgrade, findUpgradedVersion, withUpgradeNotes } from "./planning/notes.ts";
+import { takeBaseline, verifyResult } from "./planning/verify.ts";
+import { describeUneditedFile, openRequestedRevision, revertChange } from "./revert.ts";
 
 export async function applyCluster(session: Session): Promise<Outcome> {
   const { request, output, installer, planned, report } = session;
@@ -55,7 +55,7 @@ export async function applyCluster(session: Session): Promise<Outcome> {
 
   const option = request.procedure;
   if (option !== undefined) {
-    const { runProcedure } = await import("../procedures/procedure.ts");
+    const { runProcedure } = await import("./planning/procedure.ts");
     const outcome = await runProcedure(session, option);
     // The lock of a procedure that has failed stays until that is finished, and so its revision is unfinished too.
     if (outcome === "applied") await recordOutcome(session, "succeeded");
@@ -73,7 +73,7 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   const checked = await withTeamFindings(session, noted);
   if (checked.refusals.length > 0) {
     // The remedies are procedures, which only apply the cluster file.
-    const { withRemedies } = await import("../procedures/remedies.ts");
+    const { withRemedies } = await import("./planning/remedies.ts");
     const refusals = session.restored
       ? checked.refusals
       : await withRemedies(session, plan, checked.refusals);
@@ -128,7 +128,7 @@ async function weighRestarts({ built, cluster }: Session, plan: Plan): Promise<P
   const isRolling = plan.difference.changes.some(({ code }) => code === "rolling-restart");
   if (cluster.kind === "project" || !isRolling) return plan;
 
-  const { withStoreRestarts } = await import("../kubernetes/store-restarts.ts");
+  const { withStoreRestarts } = await import("../apply/kubernetes/store-restarts.ts");
   return await withStoreRestarts(plan, built.view, cluster);
 }
 

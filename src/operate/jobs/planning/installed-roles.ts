@@ -2,8 +2,8 @@
 
 import { known } from "../../../view/value.ts";
 import type { View, Workload } from "../../../view/view.ts";
+import type { InstalledRole } from "../../apply/procedures/state.ts";
 import { isMilvus } from "../../scripts/kubernetes/workloads.ts";
-import type { InstalledRole } from "./state.ts";
 
 /**
  * Returns the cluster of `emitted` with another version, and with the images and further roles that are installed. The

@@ -2,16 +2,16 @@
 
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
 import type { Host } from "../../../base/host/host.ts";
+import { conclude } from "../../apply/flow/conclusion.ts";
+import { catchFailure, reportRefusals } from "../../apply/flow/session.ts";
+import { findChart } from "../../apply/helm/chart.ts";
+import type { Plan } from "../../apply/plan.ts";
+import type { Outcome } from "../../apply/report.ts";
 import { Failure } from "../../cluster/tools.ts";
-import type { Job } from "../../procedures/job.ts";
-import { createJob } from "../../procedures/jobs.ts";
-import { Runner, Unsuited } from "../../procedures/runner.ts";
 import { commandOf } from "../../scripts/launch.ts";
-import { conclude } from "../flow/conclusion.ts";
-import { catchFailure, reportRefusals } from "../flow/session.ts";
-import { findChart } from "../helm/chart.ts";
-import type { Plan } from "../plan.ts";
-import type { Outcome } from "../report.ts";
+import type { Job } from "../job.ts";
+import { createJob } from "../jobs.ts";
+import { Runner, Unsuited } from "../runner.ts";
 import { applyCommand, type Procedure, type ProcedureSession } from "./cluster.ts";
 import { Declined, ProcedureRun, Refused } from "./job-run.ts";
 import { verifyResult } from "./verify.ts";

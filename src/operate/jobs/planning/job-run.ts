@@ -1,24 +1,24 @@
 /** Gives a job what it needs of `apply`: the progress display, the questions, the row counts and the installation. */
 
 import { contentOf } from "../../../review/repository/files/sources.ts";
+import { createRun } from "../../apply/flow/finding.ts";
+import { recordEnd, recordStart } from "../../apply/flow/record.ts";
+import { catchFailure, isAgreed, requireSamePlan, tryOut } from "../../apply/flow/session.ts";
+import type { Installer, Refusal } from "../../apply/installer.ts";
+import { withEarlierRemnants } from "../../apply/kubernetes/operator/remnants.ts";
+import type { Plan } from "../../apply/plan.ts";
+import { rollbackMarker } from "../../apply/procedures/launch.ts";
+import type { Copy } from "../../apply/procedures/state.ts";
+import { replaceDefaultPassword } from "../../apply/secrets/root-password.ts";
 import { Failure } from "../../cluster/tools.ts";
-import type { JobRun } from "../../procedures/job.ts";
-import type { Runner } from "../../procedures/runner.ts";
-import { createRun } from "../flow/finding.ts";
-import { recordEnd, recordStart } from "../flow/record.ts";
-import { catchFailure, isAgreed, requireSamePlan, tryOut } from "../flow/session.ts";
-import type { Installer, Refusal } from "../installer.ts";
-import { withEarlierRemnants } from "../kubernetes/operator/remnants.ts";
-import type { Plan } from "../plan.ts";
-import { replaceDefaultPassword } from "../secrets/root-password.ts";
+import type { JobRun } from "../job.ts";
+import type { Runner } from "../runner.ts";
 import {
   describeCopyTime,
   type Procedure,
   type ProcedureSession,
   readSettledPlan,
 } from "./cluster.ts";
-import { rollbackMarker } from "./launch.ts";
-import type { Copy } from "./state.ts";
 import { takeBaseline, withoutCount } from "./verify.ts";
 
 export class Declined extends Error {}

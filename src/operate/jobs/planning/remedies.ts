@@ -2,10 +2,10 @@
 
 import { comparisonOf } from "../../../review/changes/pair.ts";
 import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
-import type { Session } from "../flow/session.ts";
-import type { Refusal } from "../installer.ts";
-import type { Plan } from "../plan.ts";
-import { isRelocation, seriesCodes } from "../refusals.ts";
+import type { Session } from "../../apply/flow/session.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import type { Plan } from "../../apply/plan.ts";
+import { isRelocation, seriesCodes } from "../../apply/refusals.ts";
 import { type Decision, describeCopyTime, type ProcedureSession } from "./cluster.ts";
 import { refuseOtherCheckout } from "./other-checkout.ts";
 import { decideOption, readCluster } from "./procedure.ts";

@@ -1,10 +1,10 @@
 /** Tells an edit of `data` from an unchanged relative path, which leads to another folder in each checkout. */
 
 import { pathWord } from "../../../base/text/shell.ts";
-import type { Session } from "../flow/session.ts";
-import type { Refusal } from "../installer.ts";
-import type { Plan } from "../plan.ts";
-import { listDisks } from "../record/records.ts";
+import type { Session } from "../../apply/flow/session.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import type { Plan } from "../../apply/plan.ts";
+import { listDisks } from "../../apply/record/records.ts";
 
 /** Returns a refusal if the data is at the program's own path, but seen from another folder. */
 export function refuseOtherCheckout(

@@ -1,15 +1,15 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
 
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
+import { readWholePlan } from "../../apply/flow/changed-meaning.ts";
+import type { Session } from "../../apply/flow/session.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import type { Plan } from "../../apply/plan.ts";
+import type { Copy, ProcedureReader, ProcedureState } from "../../apply/procedures/state.ts";
 import { adviseCommand } from "../../cluster/advice.ts";
 import { ago } from "../../doctor/evidence/evidence.ts";
-import type { Task } from "../../procedures/job.ts";
-import { readWholePlan } from "../flow/changed-meaning.ts";
-import type { Session } from "../flow/session.ts";
-import type { Refusal } from "../installer.ts";
-import type { Plan } from "../plan.ts";
+import type { Task } from "../job.ts";
 import { settlePlan } from "./decisions.ts";
-import type { Copy, ProcedureReader, ProcedureState } from "./state.ts";
 
 export interface ProcedureSession extends Session {
   readonly reader: ProcedureReader;

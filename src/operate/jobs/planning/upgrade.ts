@@ -2,13 +2,14 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
+import type { Refusal } from "../../apply/installer.ts";
+import { findOverlays } from "../../apply/kubernetes/manifests/find-overlays.ts";
+import type { Copy } from "../../apply/procedures/state.ts";
 import { changeNotes, externalStores } from "../../scripts/upgrade/notes.ts";
 import { findDiskOff } from "../../scripts/upgrade/plan.ts";
 import { findBasicObstacle, findObstacle } from "../../scripts/upgrade/rolling.ts";
 import { findBackup } from "../../scripts/upgrade/rolling-job.ts";
 import { restoreNotes, rollingNotes } from "../../scripts/upgrade/rolling-steps.ts";
-import type { Refusal } from "../installer.ts";
-import { findOverlays } from "../kubernetes/manifests/find-overlays.ts";
 import {
   applyCommand,
   type Decision,
@@ -19,7 +20,6 @@ import {
 } from "./cluster.ts";
 import { chooseOldVersion, refuseSecondCopy, settledCodes } from "./decisions.ts";
 import { withInstalledRoles } from "./installed-roles.ts";
-import type { Copy } from "./state.ts";
 import { compileProgram, refuseLeap, withVersion } from "./versions.ts";
 
 /** Returns the upgrade that stops Milvus, and copies its data for a rollback. */

@@ -7,7 +7,7 @@ import { deleteObject, patchObject, writeRecord } from "../changes.ts";
 import { findObject, type Reference, type Site } from "../site.ts";
 import { nameSpare, stateKey } from "../spares.ts";
 
-/** src/operate/apply/procedures/README.md says what each of these means. */
+/** src/operate/jobs/planning/README.md says what each of these means. */
 export type StoredState = "copied" | "changed" | "restoring" | "restored";
 
 export interface CopiedClaim {
