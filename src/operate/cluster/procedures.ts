@@ -37,6 +37,9 @@ export function procedureInMarkers(
   };
 }
 
+/** Only milvusc 0.7 migrated data without a lock. */
+const oldMigration = "use the script that began it, or a move.sh from milvusc 0.18";
+
 function traced(job: string, trace: string, finish: string): Procedure {
   return { job, trace, finish, isUnfinished: true };
 }
@@ -57,7 +60,7 @@ function tracesInFolder({ session }: Survey, { folder, main }: Files): Procedure
       "run the command in unfinished-restore.txt",
     );
   if (exists("compose.next.places"))
-    return traced("move", "compose.next.places exists", "sh move.sh");
+    return traced("move", "compose.next.places exists", oldMigration);
   return undefined;
 }
 
@@ -116,9 +119,9 @@ function tracesInNamespace(
   if (trace === undefined) return undefined;
   // The spares of an upgrade have the version in this label. A kept spare may be from an earlier job.
   const suffix = suffixOf(moving ?? spares.find((spare) => stateOf(spare) !== "kept"));
-  if (suffix === "spare") return traced("move", trace, "sh move.sh");
+  if (suffix === "spare") return traced("move", trace, oldMigration);
   const plan = "continue with the plan from `milvusc upgrade`";
   return suffix
     ? traced("upgrade", trace, plan)
-    : traced("move or upgrade", trace, `run \`sh move.sh\` again, or ${plan}`);
+    : traced("move or upgrade", trace, `${oldMigration}, or ${plan}`);
 }

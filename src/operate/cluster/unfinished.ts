@@ -33,9 +33,10 @@ export function adviseWayBack(
 
 /** Returns the sentences that say how an unfinished job can end. `rollback` is that command for this cluster. */
 export function adviseOnUnfinished(procedure: Procedure, rollback?: string): readonly string[] {
-  const { finish: command } = procedure;
+  const { finish: command, trace } = procedure;
   // A job on Kubernetes can store a sentence, because only a checkout with its change can finish it.
-  const finishing = command?.includes(" in a checkout ")
+  const isSentence = trace !== undefined || command?.includes(" in a checkout ");
+  const finishing = isSentence
     ? `finish it: ${command}`
     : `run ${command ? `\`${command}\`` : "its script again"} to finish it`;
   return [

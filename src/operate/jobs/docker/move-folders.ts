@@ -62,14 +62,6 @@ export class MoveFolders {
     }
   }
 
-  /** Removes the new files that a script of milvusc 0.19 or earlier has prepared. */
-  removeStagedFiles(): void {
-    const { folder } = this.#session.built;
-    for (const name of ["compose.next.yaml", "data-check.next.yaml"])
-      if (readStamp(this.#read(folder, name) ?? ""))
-        this.#host.removeFile(this.#host.paths.join(folder, name));
-  }
-
   #read(folder: string, name: string): string | undefined {
     const reading = this.#host.read(this.#host.paths.join(folder, name));
     return reading.kind === "text" ? reading.text : undefined;

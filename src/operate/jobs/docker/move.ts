@@ -149,7 +149,7 @@ class ComposeMove implements Job {
     return false;
   }
 
-  /** The files may come from another release than the copy, so their locations decide, and not their hash. */
+  /** The locations decide, and not the hash of the files, so that the user can still correct a bad setting. */
   async #requireSameDestinations(): Promise<void> {
     const { site, now } = this.#parts;
     const { after } = this.#task.comparison;
@@ -255,7 +255,6 @@ class ComposeMove implements Job {
       await recordOldLocation(site, project.name, from);
     await site.run.install();
     await site.lock.finish();
-    folders.removeStagedFiles();
     if (site.run.script !== undefined)
       site.run.print(
         "The data was migrated. Count your rows before you delete the old volumes or folders.",
@@ -263,7 +262,7 @@ class ComposeMove implements Job {
   }
 
   async #backStages(): Promise<readonly Stage[]> {
-    const { site, folders } = this.#parts;
+    const { site } = this.#parts;
     const { lock, run } = site;
     if (!lock.isUnfinished) {
       run.print(`Project "${site.project}" has no unfinished migration.`);
@@ -284,7 +283,6 @@ class ComposeMove implements Job {
     const start = async (): Promise<void> => {
       await old.start(site);
       await lock.finish();
-      folders.removeStagedFiles();
       run.print(
         "The migration was abandoned. If the cluster file still has your change, revert it.",
       );

@@ -3,9 +3,11 @@
 import { readStamp } from "../../../../targets/shared/stamp.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { compareVersions } from "../../../catalog/version.ts";
+import { currentText } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
 import { readImageVersion } from "../../apply/procedures/state.ts";
 import { composeWords, type Project } from "../../cluster/docker/project.ts";
+import { absolutePath } from "../../cluster/docker/running-view.ts";
 import { Failure } from "../../cluster/tools.ts";
 import { mountsOf } from "../../platforms/compose/docker.ts";
 import { nameUpgradeStep } from "../../scripts/launch.ts";
@@ -331,7 +333,9 @@ export class ComposeUpgrade implements Job {
     for (const { key: name, workload, path } of mounts) {
       const container = (await site.containers([workload.name])).at(-1);
       const noted = site.lock.note.split("\n").find((line) => line.startsWith(`${name} `));
-      const location = container ? mountedAt(container, path) : noted?.slice(name.length + 1);
+      const location = container
+        ? mountedAt(container, path)
+        : (noted?.slice(name.length + 1) ?? this.#findInFiles(workload.name, path));
       if (!location)
         throw new Failure(
           `couldn't find the data of service "${workload.name}", ` +
@@ -347,6 +351,17 @@ export class ComposeUpgrade implements Job {
     site.lock.note = stores.map(({ name, location }) => `${name} ${location}`).join("\n");
     this.#stores = stores;
     return stores;
+  }
+
+  /** A prune removes the containers and the marker together. The plan has compared the files with the saved state. */
+  #findInFiles(service: string, path: string): string | undefined {
+    const { whole, files } = this.#project;
+    const { kind, source } =
+      whole.workloads
+        .find(({ name }) => name === service)
+        ?.mounts.find((mount) => mount.path === path) ?? {};
+    if (kind === "folder") return absolutePath(currentText(source), files.folder);
+    return kind === "volume" ? currentText(source) : undefined;
   }
 
   async #askForExternal(task: string): Promise<void> {

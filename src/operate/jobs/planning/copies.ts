@@ -23,8 +23,10 @@ export async function decideRollback(cluster: ProcedureSession): Promise<Decisio
   const version = built.resolved.deployment.milvusVersion;
   const choice = chooseRollback(state, copies, version);
   if (choice.kind === "refuse" || choice.kind === "skip") return choice;
-  if (state.roles.length === 0 && state.lock?.from === undefined)
-    return toRefuse(refuseStopped(state));
+  const hasBegun =
+    state.lock?.from !== undefined ||
+    (choice.kind === "restore" && choice.copy.state === "restoring");
+  if (state.roles.length === 0 && !hasBegun) return toRefuse(refuseStopped(state));
 
   const newer = state.roles.find((role) => role.version !== undefined && role.version !== version);
   const installed = withInstalledRoles(emitted.running, newer?.version ?? version, state.roles);

@@ -219,6 +219,17 @@ function refuseOtherVersion(
   return { kind: "refuse", refusal: { code: "edit-not-undone", reason, remedy } };
 }
 
+/** The state of the copy shows this even if a prune has removed the job's marker. */
+export function refuseHalfRestored(copies: readonly Copy[]): Refusal | undefined {
+  const { version } = copies.find(({ state }) => state === "restoring") ?? {};
+  if (version === undefined) return undefined;
+  return {
+    code: "unfinished-procedure",
+    reason: `the rollback to Milvus ${version} is unfinished`,
+    remedy: [`To finish it, set \`milvus ${version}\` and run \`milvusc apply --rollback\`.`],
+  };
+}
+
 /** Returns a refusal if a new copy of Milvus `from` would replace one that a rollback can still use. */
 export function refuseSecondCopy(
   { lock }: ProcedureState,
@@ -226,12 +237,7 @@ export function refuseSecondCopy(
   from: string,
 ): Refusal | undefined {
   const copy = copies.find(({ version }) => version === from);
-  if (copy?.state === "restoring")
-    return {
-      code: "unfinished-procedure",
-      reason: `the rollback to Milvus ${from} is unfinished`,
-      remedy: [`To finish it, set \`milvus ${from}\` again and run \`milvusc apply --rollback\`.`],
-    };
+  if (copy?.state === "restoring") return refuseHalfRestored(copies);
   if (copy === undefined || !isWorthKeeping(copy) || lock?.from !== undefined) return undefined;
 
   return {

@@ -14,6 +14,7 @@ import {
 } from "../../apply/procedures/state.ts";
 import { Failure } from "../../cluster/tools.ts";
 import { applyCommand, describeCopyTime } from "./cluster.ts";
+import { refuseHalfRestored } from "./decisions.ts";
 
 const notice = defineNotices({
   "unread-copies": {
@@ -35,6 +36,8 @@ export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Pl
   const notes = [...plan.notes, ...(await warnOfUpgrade(session, plan))];
   try {
     const copies = await (await openReader(session)).readCopies();
+    const halfRestored = refuseHalfRestored(copies);
+    if (halfRestored) return { ...plan, refusals: [halfRestored] };
     return {
       ...plan,
       notes: [

@@ -7,6 +7,7 @@ import { drawFrom, isSample } from "../../../generator/runs.ts";
 import {
   beforeMove,
   beforeUpgrade,
+  changingCall,
   newer,
   plain,
   prepareStep,
@@ -83,10 +84,6 @@ test("a rename that has lost its lock doesn't take the new project down", patien
   await server.runWith(command, /^docker compose .*down$/, () => server.succeed(command));
   expect(server.docker.named("b-standalone-1")?.State.Status, server.log).toBe("running");
 });
-
-/** A kill after one of these calls is also the kill before the next one. */
-const changingCall =
-  /^docker (?:create|rm|stop|volume (?:create|rm)|run .*:\/to |run .*--entrypoint=sh|compose (?!.*--dry-run).*\b(?:up|exec|down|run --rm) ?)/s;
 
 describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows, rival]) => {
   const testMore = test.skipIf(

@@ -32,6 +32,10 @@ export const inFolder = program("", 'data etcd "/new"');
 export const whileCopying = /^docker run .*TO=/s;
 export const atStart = /^docker compose .*up -d --wait(?! --no-deps)/;
 
+/** A kill after one of these calls is also the kill before the next one. */
+export const changingCall =
+  /^docker (?:create|rm|stop|volume (?:create|rm)|run .*:\/to |run .*--entrypoint=sh|compose (?!.*--dry-run).*\b(?:up|exec|down|run --rm) ?)/s;
+
 /** A `cp` that damages the file `rows` in each copy. */
 export function damagingCopy(damage) {
   const folder = createFolder();

@@ -188,3 +188,23 @@ test("the spare of a store with other replicas is deleted", long, async () => {
   );
   await team.fail(folder, move, deletion);
 });
+
+test("the server refuses a deletion of a run whose lock has been taken over", long, async () => {
+  const team = await Team.with();
+  const folder = await team.move();
+  const { uid } = team.cluster.pvc("data-etcd-0").metadata;
+
+  // The second run gets no further than the lock, so nothing else changes the PVC.
+  const takeOver = async () => {
+    const stop = at(/^get (?:deployments|persistentvolumeclaims)/, "killed");
+    const { run } = team.lock;
+    const afterLock = (request) => (team.lock.run === run ? undefined : stop(request));
+    await team.run(folder, `TAKE_OVER=${run} milvusc apply --yes --move`, afterLock);
+    expect(team.lock.run).not.toBe(run);
+  };
+  const { status } = await team.run(folder, "sh move.sh", at(deletingEtcd, takeOver));
+
+  expect(status).toBe(1);
+  expect(team.cluster.pvc("data-etcd-0").metadata).toMatchObject({ uid });
+  expect(team.cluster.pvc("data-etcd-0").metadata.deletionTimestamp).toBeUndefined();
+});

@@ -3,6 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { workload } from "./neighbours.ts";
 import { at, long, Team } from "./team.ts";
 
 const program = (settings = "", statements = "") =>
@@ -29,6 +30,45 @@ test.each(["a release", "no release"])("upgrade and rollback with %s", long, asy
     undefined,
   ]);
   expect(team.cluster.release === undefined).toBe(kind === "no release");
+});
+
+test(
+  "a rollback in a parent chart leaves the application and its database alone",
+  long,
+  async () => {
+    const text = program('parent "shop"');
+    const team = await Team.withChart(text);
+    const labels = { "app.kubernetes.io/instance": "a", "app.kubernetes.io/managed-by": "Helm" };
+    team.neighbours.add([
+      workload("Deployment", "a-shop", labels),
+      workload("StatefulSet", "a-postgresql", labels, { claimName: "data-a-postgresql-0" }),
+      {
+        kind: "PersistentVolumeClaim",
+        metadata: { name: "data-a-postgresql-0", labels },
+        spec: {},
+        rows: "orders",
+      },
+    ]);
+    const folder = await team.upgrade(text);
+
+    await team.succeed(folder, "sh copy.sh");
+    await team.succeed(folder, "sh next.sh");
+    team.cluster.pvc("a-minio").rows = "a newer format";
+    const { requests } = await team.succeed(folder, "sh rollback.sh");
+
+    expect(team.cluster.pvc("a-minio").rows).toBe("minio rows");
+    expect(requests.filter((request) => request.startsWith("helm uninstall"))).toEqual([]);
+  },
+);
+
+test.each([true, false])("an address with a path, with an old kubectl: %s", long, async (isOld) => {
+  const team = await Team.withChart(program());
+  team.cluster.isKubectlOld = isOld;
+  const folder = await team.upgrade(program());
+
+  await team.succeed(folder, "sh copy.sh");
+  await team.succeed(folder, "sh next.sh");
+  expect([milvusOf(team).replicas, team.lock]).toEqual([1, undefined]);
 });
 
 test("a move waits until the program has the hotfix of the release", long, async () => {

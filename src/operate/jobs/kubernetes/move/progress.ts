@@ -69,8 +69,8 @@ export async function closeMove(site: Site): Promise<void> {
   await site.lock.update({ unfinished: "", final: "", copied: "" });
 
   const { host } = site.run.session;
-  for (const path of ["context", "locked"].map((name) => locateNote(site, name)))
-    if (host.kindOf(path) === "file") host.removeFile(path);
+  const path = locateNote(site, "context");
+  if (host.kindOf(path) === "file") host.removeFile(path);
 }
 
 /** Returns why Milvus can't start as it was before the migration. Undefined if it can. */

@@ -90,10 +90,10 @@ function hasJobEnded(job: KubeObject): boolean {
 
 async function hasBackup(site: Site): Promise<boolean> {
   const name = nameBackupJob(site);
-  const job = name === undefined ? undefined : await findObject(site, `job/${name}`);
-  if (job !== undefined) return isComplete(job);
-  // milvusc 0.19 wrote the marker after each backup.
-  return Boolean(readOldFile(site, markerName));
+  if (name === undefined) return Boolean(readOldFile(site, markerName));
+
+  const job = await findObject(site, `job/${name}`);
+  return job !== undefined && isComplete(job);
 }
 
 async function upgradeRoles(site: Site, { verbs }: RollingTask): Promise<void> {
