@@ -135,6 +135,7 @@ const apply: Fields<Omit<ReportJson, "differences">> & { differences: string } =
   removed: "Objects that will be removed, because they're no longer in the cluster file.",
   kept: "Objects that are no longer in the cluster file but will be kept, each with the reason.",
   unchecked: "Skipped checks, each with the reason.",
+  warnings: "The plan's warnings.",
   notes: "The plan's notes.",
   steps: "The commands that `apply` runs. Empty if the change is refused.",
   basis: [

@@ -78,9 +78,9 @@ const standardLabel = anyOf(String.raw`
   [\w.]+\.fluxcd\.io/.* kube-score/.* kubernetes\.io/metadata\.name external-dns\.alpha\.kubernetes\.io/hostname
   release job-name summary description`);
 
-/** Selectors and many annotations have a short word or a component's name, which a finding about them must show. */
+/** Selectors and many annotations have a short word, a number or a component's name, which a plan must show. */
 const labelWord =
-  /^(?:[a-z]{1,10}|[A-Z]{1,5}|[a-z-]*(?:milvus|etcd|minio|pulsar|kafka|node|coord)[a-z-]*\d?)$/;
+  /^(?:[a-z]{1,10}|[A-Z]{1,5}|\d{1,5}|[a-z-]*(?:milvus|etcd|minio|pulsar|kafka|node|coord)[a-z-]*\d?)$/;
 
 /** These sections hold environment variables, or the keys of Milvus' configuration. */
 const settingSections = anyOf(String.raw`

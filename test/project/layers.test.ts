@@ -117,7 +117,7 @@ const libraries = {
   "get-east-asian-width": /^src\/base\/diagnostics\//,
   ignore: /^src\/review\/(?:lint|repository)\//,
   "@noble": /^targets\/shared\/scripts\//,
-  "@bufbuild": /^src\/operate\/doctor\/collect\//,
+  "@bufbuild": /^src\/operate\/cluster\/inside\//,
   "@codemirror": /^playground\//,
   fflate: /^playground\//,
   vscode: /^editors\//,

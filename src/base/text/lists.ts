@@ -35,3 +35,12 @@ export function uniqueBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T
   const seen = new Set<unknown>();
   return items.filter((item) => seen.size < seen.add(keyOf(item)).size);
 }
+
+/** Returns at most `count` items, at equal distances. */
+export function spread<T>(items: readonly T[], count: number): readonly T[] {
+  if (items.length <= count) return items;
+  return Array.from(
+    { length: count },
+    (_, n) => items[Math.floor((n * items.length) / count)] as T,
+  );
+}

@@ -143,13 +143,16 @@ async function openSession(
   const selection = selectionOf(typed, call, opened.built.folder);
   output.selection = selection;
   const request = { ...readRequest(typed, selection), launch };
-  const createSession = async (cluster: OpenCluster): Promise<Session> => {
+  const createSession = async (
+    cluster: OpenCluster,
+    overlaid?: readonly unknown[],
+  ): Promise<Session> => {
     const whole = await withRecoveredVariables(call, cluster, output);
     return {
       ...whole,
       request,
       host: call.host,
-      installer: await openInstaller(whole.cluster, whole.built, call.host),
+      installer: await openInstaller(whole.cluster, whole.built, call.host, overlaid),
       builder: createBuilder(call, whole.planned.plan),
       doctor: createDoctor({ ...whole, selection, workspace: workspaceOf(call) }, request),
       output,
@@ -160,6 +163,7 @@ async function openSession(
           const earlier = await planRevision(whole, files, allowances);
           return await createSession(
             (await openPlanned(call, earlier, environment, output)) as OpenCluster,
+            files.overlaid,
           );
         },
       },

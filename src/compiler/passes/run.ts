@@ -28,7 +28,7 @@ export const ruleCodes = defineCodes({
   "unused-allow": {
     severity: "warning",
     summary: "an `allow` statement doesn't suppress any finding",
-    why: "Either the problem has been fixed, or it's an error here, and `allow` can't suppress errors.",
+    why: "The warning that it was written for is gone. If it has become an error, `allow` can't suppress it.",
     help: "Remove the `allow` statement.",
     messages: { unused: message`\`allow ${"code"}\` doesn't suppress any finding` },
     examples: {

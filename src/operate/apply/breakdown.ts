@@ -1,4 +1,4 @@
-/** Follows the progress of a run, and decides when waiting is of no more use because a replica can't start. */
+/** Follows the progress of a run, and decides when waiting is of no more use because the change has failed. */
 
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import { oneLine } from "../../base/text/lines.ts";
@@ -7,8 +7,14 @@ import type { Member } from "../cluster/system.ts";
 import { Failure } from "../cluster/tools.ts";
 import type { Cause, Progress, Unready } from "./installer.ts";
 
-/** A replica crashes again and again, or can't be started at all. Only this failure makes `apply` revert a change. */
+/** Milvus doesn't work after a change, and waiting won't help. Only this failure makes `apply` revert the change. */
 export class Breakdown extends Failure {}
+
+/** A change has failed once nothing has made progress for so long. The known faults below only decide that sooner. */
+export const stallSeconds = 300;
+
+/** The same once `--timeout` has passed. */
+const lastStallSeconds = 60;
 
 /** How many more crashes than the first prove a loop, and over how many seconds. */
 const crashLoops = {
@@ -41,11 +47,16 @@ export class BreakdownWatch {
   #firstStepAt: number | undefined;
   #upAt: number | undefined;
   #downSince: number | undefined;
+  /** All that the workloads have shown. A state that comes back is no progress. */
+  readonly #states = new Set<string>();
+  #progressAt: number | undefined;
 
   readonly #expectsNodes: boolean;
+  readonly #timeout: number;
 
   /** `expectsNodes`: the user has said that a node for the new pods will come, so the run waits for it. */
-  constructor(expectsNodes = false) {
+  constructor(expectsNodes = false, timeout = Infinity) {
+    this.#timeout = timeout;
     this.#expectsNodes = expectsNodes;
   }
 
@@ -57,10 +68,37 @@ export class BreakdownWatch {
   noteStep(now: number): void {
     this.#firstStepAt ??= now;
     this.#upAt ??= now;
+    this.noteProgress(now);
+  }
+
+  noteProgress(now: number): void {
+    this.#progressAt = now;
+  }
+
+  /** Throws a `Breakdown` if nothing has made progress for too long. `fault` is a clause. */
+  judgeStall(fault: string, now: number): void {
+    this.#firstStepAt ??= now;
+    const idle = now - (this.#progressAt ?? this.#firstStepAt);
+    if (idle >= (now - this.#firstStepAt >= this.#timeout ? lastStallSeconds : stallSeconds))
+      throw new Breakdown(
+        `${fault}, and nothing has made progress for ${Math.round(idle)} seconds`,
+      );
   }
 
   /** Call it with each progress, also one that is not judged. */
-  note({ unready = [] }: Progress, now: number): void {
+  note({ ready, unready = [], causes = [] }: Progress, now: number): void {
+    const states = [
+      ...ready,
+      ...unready.map(({ name, stage }) => `${name} ${stage}`),
+      ...causes.map(({ component, reason }) => `${component} ${reason}`),
+    ];
+    const isUnderWay = causes.some(
+      ({ isUnderWay, fault }) =>
+        isUnderWay || (fault?.kind === "unschedulable" && this.#expectsNodes),
+    );
+    if (isUnderWay || states.some((state) => !this.#states.has(state))) this.noteProgress(now);
+    for (const state of states) this.#states.add(state);
+
     this.#hasSeenStoreStart ||= unready.some(({ role }) => role === "store");
 
     const isDown = unready.some(
@@ -83,7 +121,7 @@ export class BreakdownWatch {
     this.#faults = new Map();
     for (const cause of causes) {
       const { replica, fault } = cause;
-      if (replica === undefined || fault === undefined) continue;
+      if (replica === undefined || fault === undefined || cause.isUnderWay) continue;
 
       if (isCrash(fault)) {
         // A load that ends in a kill takes as long the next time, so one kill of a new replica is enough.

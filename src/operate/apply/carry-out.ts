@@ -1,5 +1,6 @@
 /** Runs the steps of a plan, and waits until the workloads are ready. */
 
+import { listed } from "../../base/text/lists.ts";
 import { isCrash } from "../cluster/condition.ts";
 import { type Environment, Failure, Interruption } from "../cluster/tools.ts";
 import { BreakdownWatch, explain } from "./breakdown.ts";
@@ -30,13 +31,17 @@ export class Run {
   readonly #environment: Environment;
   readonly #listener: Listener;
   readonly #breakdowns: BreakdownWatch;
+  readonly #reverts: boolean;
 
+  /** A run that can't revert has no reason to give up on a slow start before its time limit. */
   constructor(
     installer: Installer,
     environment: Environment,
     listener: Listener,
     breakdowns = new BreakdownWatch(),
+    reverts = false,
   ) {
+    this.#reverts = reverts;
     this.#breakdowns = breakdowns;
     this.#installer = installer;
     this.#environment = environment;
@@ -65,7 +70,7 @@ export class Run {
 
       const repairs = holdsLock ? progress.steps : [];
       for (const step of repairs) await this.runStep(step);
-      if (repairs.length === 0) await this.#breakdowns.judge(progress, machine.now());
+      if (repairs.length === 0) await this.#judge(progress);
 
       if (machine.now() >= deadline)
         throw new Timeout(
@@ -127,7 +132,7 @@ export class Run {
         if (!progress?.waiting.length) this.#listener.onTick?.();
         if (progress === undefined) continue;
         await this.#report(progress);
-        await this.#breakdowns.judge(progress, this.#environment.machine.now());
+        await this.#judge(progress);
       }
     } finally {
       stop.abort();
@@ -150,6 +155,13 @@ export class Run {
 
     await this.#report(progress);
     return await explain(cause, "can't start");
+  }
+
+  async #judge(progress: Progress): Promise<void> {
+    const now = this.#environment.machine.now();
+    await this.#breakdowns.judge(progress, now);
+    if (this.#reverts && progress.waiting.length > 0)
+      this.#breakdowns.judgeStall(`${listed(progress.waiting)} didn't become ready`, now);
   }
 
   async #report(progress: Progress): Promise<void> {

@@ -23,6 +23,8 @@ export interface Installer {
   readonly lock: Lock;
   readonly records: Records;
   readonly secrets: SecretStore;
+  /** With the `k8s` target: the objects as the user's overlay has patched them. Empty if there is no overlay. */
+  readonly overlaid?: readonly unknown[];
   /** The tools that run the steps. */
   readonly tools: Tools;
   read(): Promise<Installed>;
@@ -151,6 +153,8 @@ export interface Unready {
   readonly name: string;
   /** `other` is a console, a balancer or the like. */
   readonly role: "store" | "coordinator" | "milvus" | "task" | "other";
+  /** How many of its replicas are updated and ready, in any form. Each new value is progress. */
+  readonly stage?: string;
   /** It has no ready replica at all. */
   readonly isDown: boolean;
 }
@@ -172,6 +176,8 @@ export interface Cause {
   readLog?(): Promise<readonly string[]>;
   /** The container starts again. Many exit once, as MinIO does before DNS has its name, so the log is not shown yet. */
   readonly isFirstCrash?: boolean;
+  /** Something is under way that can take long and shows no steps, such as the pull of an image. */
+  readonly isUnderWay?: boolean;
   /** Waiting cannot heal it, so the run ends. */
   readonly isPermanent?: boolean;
 }

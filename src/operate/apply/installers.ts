@@ -5,10 +5,12 @@ import type { Built } from "../cluster/built.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Installer } from "./installer.ts";
 
+/** `overlaid` are the stored objects of a revision, which replace those from the checkout's overlay. */
 export async function openInstaller(
   cluster: Cluster,
   built: Built,
   host: Host,
+  overlaid?: readonly unknown[],
 ): Promise<Installer> {
   if (cluster.kind === "project")
     return new (await import("./compose/installer.ts")).Compose(cluster, host);
@@ -22,6 +24,11 @@ export async function openInstaller(
     case "operator":
       return (await import("./kubernetes/operator.ts")).openOperator(built, cluster, host);
     default:
-      return (await import("./kubernetes/manifests.ts")).openManifests(built, cluster, host);
+      return (await import("./kubernetes/manifests.ts")).openManifests(
+        built,
+        cluster,
+        host,
+        overlaid,
+      );
   }
 }

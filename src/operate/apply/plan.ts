@@ -10,6 +10,7 @@ import { guardOf, guards } from "../../review/changes/guards.ts";
 import { noteOf, titles } from "../../review/changes/headings.ts";
 import { findKeptNodes } from "../../review/changes/kept-nodes.ts";
 import { type Change, type Limit, reaches } from "../../review/changes/kind.ts";
+import { backupKey } from "../../review/changes/kinds/protections.ts";
 import type { ClusterView, Comparison } from "../../review/changes/pair.ts";
 import type { Platform } from "../../review/changes/platform.ts";
 import { withSearchEffects } from "../../review/changes/searches.ts";
@@ -326,6 +327,9 @@ async function compareSides(
     {
       ...(await readSide({ ...snapshot, files: before, counterpart })),
       isProduction: record?.isProduction,
+      ...(snapshot.target === "compose" && {
+        hasBackup: record?.cluster.settings[backupKey] !== undefined,
+      }),
     },
     await readSide(after === snapshot.files ? snapshot : { ...snapshot, files: after }),
   ] as const;
@@ -366,6 +370,16 @@ function chooseHeading(
 
   const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
   if (isUnknown) return "no changes were found, but some checks were skipped";
+  const onlyStarts = steps.every(({ action }) =>
+    /^(?:replace-pod|repair|start-services)$/.test(action),
+  );
+  if (
+    steps.length > 0 &&
+    onlyStarts &&
+    presence === "whole" &&
+    fields.length + removed.length === 0
+  )
+    return "the cluster matches the generated files, but some of its containers have to be started again";
   if (changesCluster(steps)) return "the running cluster doesn't match the generated files yet";
   return steps.length > 0
     ? "the cluster won't change, but this checkout is missing its passwords"

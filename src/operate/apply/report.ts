@@ -54,6 +54,7 @@ function toReportJson(report: Report, hide: Hide) {
     removed,
     kept,
     unchecked: unchecked.map(renderNotice),
+    warnings: plan?.difference.warnings.map(renderNotice) ?? [],
     notes,
     steps: plan?.refusals.length === 0 ? plan.steps.map((step) => printStep(step)) : [],
     basis: plan && inputs && describeBasis(inputs, plan.steps, hide),

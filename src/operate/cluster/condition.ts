@@ -127,6 +127,16 @@ export function isPullFailure(reason: string | null | undefined): boolean {
   return /^(?:ErrImage|ImagePull|InvalidImageName|RegistryUnavailable)/.test(reason ?? "");
 }
 
+const passingFailure =
+  /timeout|timed out|deadline exceeded|context canceled|connection reset|\bEOF\b|too ?many ?requests|: 50[0234] /i;
+/** Between two attempts, an older kubelet does not repeat the cause. */
+const bareBackOff = /^Back-off pulling image "[^"]+"$/;
+
+/** Returns whether the next attempt may well succeed, after the kubelet has given this message for a pull. */
+export function isPassingPullFailure(message: string): boolean {
+  return [passingFailure, bareBackOff, /QPS exceeded/].some((form) => form.test(message));
+}
+
 /** Returns whether the exit code is one of `docker stop` or `docker kill`. Kubernetes leaves no container stopped. */
 export function endedOnRequest({ state, exitCode = 0, pod, wasOutOfMemory }: Container): boolean {
   if (state !== "exited" || pod !== undefined || wasOutOfMemory) return false;

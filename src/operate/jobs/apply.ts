@@ -6,7 +6,7 @@ import { Timeout } from "../apply/carry-out.ts";
 import { describeAccess } from "../apply/flow/access.ts";
 import { readWholePlan } from "../apply/flow/changed-meaning.ts";
 import { conclude } from "../apply/flow/conclusion.ts";
-import { alreadyBroken, type Fallback, findFallback, isBroken } from "../apply/flow/fallback.ts";
+import { lookAhead, type Outlook } from "../apply/flow/fallback.ts";
 import { createRun } from "../apply/flow/finding.ts";
 import {
   isStoppedByEarlierOutput,
@@ -80,8 +80,8 @@ export async function applyCluster(session: Session): Promise<Outcome> {
     return refuse(session, explainRefusals(refusals, plan));
   }
 
-  const { fallback, note } = await findFallback(session, plan);
-  report.plan = { ...checked, notes: checked.notes.concat(note ?? []) };
+  const outlook = await lookAhead(session, plan);
+  report.plan = { ...checked, notes: checked.notes.concat(outlook.note ?? []) };
 
   // Whoever sets --fail-on wants to see the changes that reach it.
   output.print(renderPlan(report.plan, report.folder, output.style));
@@ -94,8 +94,8 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   }
 
   return plan.steps.length > 0
-    ? await changeCluster(session, plan, fallback)
-    : await keepCluster(session, plan, fallback);
+    ? await changeCluster(session, plan, outlook)
+    : await keepCluster(session, plan, outlook);
 }
 
 /** What the cluster file would change doesn't matter here, but a generated file that the user has edited does. */
@@ -149,7 +149,7 @@ async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
 async function changeCluster(
   session: Session,
   shown: Plan,
-  planned: Fallback | undefined,
+  { fallback, before, searches }: Outlook,
 ): Promise<Outcome> {
   const { request, builder, output, installer } = session;
   if (!(await isAgreed(session, `Apply these changes to ${installer.subject}?`))) return "declined";
@@ -158,11 +158,6 @@ async function changeCluster(
   const isUpgrade =
     request.procedure === "--upgrade in-place" || findUpgradedVersion(session, shown) !== undefined;
   const baseline = isUpgrade ? await takeBaseline(session) : undefined;
-  const mayUnload = shown.presence !== "none" && shown.difference.changes.length > 0;
-  const before = mayUnload || planned ? await session.doctor.diagnoseBefore() : undefined;
-  const wasBroken = planned?.isInherited === false && before !== undefined && isBroken(before);
-  if (wasBroken && request.reverts) output.print(`${alreadyBroken}\n\n`);
-  const fallback = wasBroken ? undefined : planned;
   const reverts = request.reverts && fallback !== undefined;
 
   const { refusals, failure } = await withLock(session, async () => {
@@ -185,7 +180,7 @@ async function changeCluster(
       ...describeRun(session, plan),
       fallback: reverts ? fallback.revision.number : undefined,
     });
-    const failure = await catchFailure(createRun(session).carryOut(rest));
+    const failure = await catchFailure(createRun(session, reverts).carryOut(rest));
     if (failure === undefined) await recordEnd(session);
     return { refusals, failure };
   });
@@ -197,6 +192,7 @@ async function changeCluster(
   const conclusion = await conclude(session, {
     isUnchanged: false,
     before,
+    searches,
     failure,
     advice,
     reverts,
@@ -204,25 +200,34 @@ async function changeCluster(
     isCrashing: () => createRun(session).isCrashing(),
     onSuccess(_session, diagnosis) {
       if (access !== undefined) output.print(`\n${access(diagnosis)}\n`);
-      printPasswordCommand(session);
+      if (isNewLogin(shown)) printPasswordCommand(session);
     },
   });
   const { breakdown } = conclusion;
   const { revision } = session.report;
   if (fallback && breakdown && revision)
-    return await revertChange(session, fallback, { revision, breakdown, before });
+    return await revertChange(session, fallback, { revision, breakdown, before, searches });
 
   const outcome = baseline ? await verifyResult(session, conclusion, baseline) : conclusion.outcome;
+  const works = outcome === "applied" || conclusion.isWorking;
   if (!conclusion.isLate && !(failure instanceof Timeout))
-    await recordOutcome(session, outcome === "applied" ? "succeeded" : "failed");
+    await recordOutcome(session, works ? "succeeded" : "failed");
   return outcome;
+}
+
+function isNewLogin({ presence, difference, steps }: Plan): boolean {
+  return (
+    presence === "none" ||
+    difference.changes.some(({ code }) => code === "changed-login") ||
+    steps.some((step) => step.action === "secret" && !step.needsReadyCluster)
+  );
 }
 
 /** It still waits, and reverts, because an earlier run may have been interrupted while it waited. */
 async function keepCluster(
   session: Session,
   plan: Plan,
-  fallback: Fallback | undefined,
+  { fallback, searches }: Outlook,
 ): Promise<Outcome> {
   const { builder, output, planned } = session;
   const hasNewFiles = planned.plan.folders.some(({ states }) => states.some(isChange));
@@ -234,22 +239,27 @@ async function keepCluster(
     builder.writeFiles();
   }
 
-  const failure = await catchFailure(createRun(session).wait(false));
+  const reverts = session.request.reverts && fallback !== undefined;
+  const failure = await catchFailure(createRun(session, reverts).wait(false));
+  const isUnfinished = plan.history?.survey.revisions.at(-1)?.outcome !== "succeeded";
   await refreshRecord(session, plan, failure === undefined);
   const { outcome, breakdown } = await conclude(session, {
     isUnchanged: true,
     failure,
-    reverts: session.request.reverts && fallback !== undefined,
+    reverts,
+    searches,
     fallback: fallback?.revision.number,
     ...(fallback && { isCrashing: () => createRun(session).isCrashing() }),
-    onSuccess: printPasswordCommand,
+    ...(isUnfinished && { onSuccess: printPasswordCommand }),
   });
 
   const revision = plan.history?.survey.revisions.at(-1)?.number;
   if (fallback && breakdown && revision) {
     session.report.failure = breakdown.message;
     const isWanted = await isAgreed(session, `Revert to revision ${fallback.revision.number}?`);
-    return isWanted ? await revertChange(session, fallback, { revision, breakdown }) : "failed";
+    return isWanted
+      ? await revertChange(session, fallback, { revision, breakdown, searches })
+      : "failed";
   }
   if (outcome === "unchanged") await recordWorking(session, plan);
   return outcome;

@@ -81,7 +81,6 @@ async function remove(
     plan.data,
     roles.map(({ image }) => image),
   );
-  const { dataDeletions } = await readDestruction(session, command);
 
   const run = createRun(session);
   for (const step of plan.steps) await run.runStep({ ...step, isFinal: true });
@@ -94,7 +93,8 @@ async function remove(
     );
   await requireNoOrphans(session);
   await endRevision(session, "succeeded");
-  return dataDeletions;
+  // On Docker, each write gives the saved state another name.
+  return (await readDestruction(session, command)).dataDeletions;
 }
 
 function listAffected({ removed, stopped = [] }: Destruction): readonly string[] {

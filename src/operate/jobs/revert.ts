@@ -9,6 +9,7 @@ import type { Fallback } from "../apply/flow/fallback.ts";
 import { createRun, watchOf } from "../apply/flow/finding.ts";
 import { recordEnd, recordStart } from "../apply/flow/record.ts";
 import { readArchive, recordOutcome } from "../apply/flow/revisions.ts";
+import type { SearchTest } from "../apply/flow/search-test.ts";
 import { catchFailure, type Session, withLock } from "../apply/flow/session.ts";
 import type { Outcome } from "../apply/report.ts";
 import { Failure } from "../cluster/tools.ts";
@@ -19,6 +20,7 @@ export interface FailedChange {
   readonly breakdown: Breakdown;
   /** What the doctor found before the change. */
   readonly before?: Diagnosis | undefined;
+  readonly searches?: SearchTest | undefined;
 }
 
 /** Returns the session that applies the revision of `--revision`. */
@@ -111,7 +113,7 @@ export async function revertChange(
 /** The checks before a change are left out, because this revision has just been running, and Milvus may be down. */
 async function goBack(
   session: Session,
-  { revision: bad, before }: FailedChange,
+  { revision: bad, before, searches }: FailedChange,
   good: number,
 ): Promise<Conclusion> {
   const failure = await withLock(session, async () => {
@@ -137,7 +139,14 @@ async function goBack(
     return ended;
   });
   const isCrashing = (): Promise<boolean> => createRun(session).isCrashing();
-  return await conclude(session, { isUnchanged: false, before, failure, advice: [], isCrashing });
+  return await conclude(session, {
+    isUnchanged: false,
+    before,
+    searches,
+    failure,
+    advice: [],
+    isCrashing,
+  });
 }
 
 function describeOutage(downSince: number | undefined, now: number): string {

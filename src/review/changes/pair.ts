@@ -31,6 +31,8 @@ export interface ClusterView extends View {
   readonly hasWrittenProject?: boolean | undefined;
   /** The cluster file has `environment production`. Generated files don't show that, but the saved state does. */
   readonly isProduction?: boolean | undefined;
+  /** From the saved state, for a cluster whose containers don't show it. */
+  readonly hasBackup?: boolean | undefined;
   /** Reads the Compose projects in the folders around the files. */
   readonly projects?: (() => readonly View[]) | undefined;
   /** Set if there is no `.env` here. The machine that runs the cluster may have one. */

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { createCaller } from "../../../src/operate/doctor/collect/inside/grpc.ts";
+import { createCaller } from "../../../src/operate/cluster/inside/grpc.ts";
 
 const calls = [
   { method: "GetReplicas", fields: { 4: "c", 5: "default" } },

@@ -1,5 +1,5 @@
 /** The gRPC side of the Milvus in memory. It follows internal/querycoordv2/handlers.go of Milvus 2.6.11. */
-import { decodeMessage } from "../../../src/operate/doctor/collect/inside/protobuf.ts";
+import { decodeMessage } from "../../../src/operate/cluster/inside/protobuf.ts";
 
 const varint = (value: bigint) =>
   value < 128n ? [Number(value)] : [Number(value % 128n) + 128, ...varint(value / 128n)];
@@ -15,6 +15,21 @@ const firstSegment = 471586367386557824n;
  * copy without nodes has no leader.
  */
 const methods = {
+  ListDatabases(_, stored) {
+    const names = new Set(["default", ...[...stored.keys()].map((name) => name.split(".")[0])]);
+    return [...names].flatMap((name) => bytes(2, Buffer.from(name)));
+  },
+  DescribeCollection(request, stored) {
+    const { vectorType = 101 } = stored.get(`${request.texts(2)}.${request.texts(3)}`);
+    const size = bytes(6, [...bytes(1, Buffer.from("dim")), ...bytes(2, Buffer.from("16"))]);
+    const vector = [...bytes(2, Buffer.from("vector")), ...number(5, vectorType), ...size];
+    return bytes(2, [...bytes(4, number(5, 5)), ...bytes(4, vector)]);
+  },
+  Search(request, stored) {
+    const own = stored.get(`${request.texts(2)}.${request.texts(3)}`);
+    own.searchedWith = request.messages(6)[0].messages(1)[0];
+    return [];
+  },
   ShowCollections(request, stored) {
     const [database] = request.texts(2);
     const loads = [...stored].filter(

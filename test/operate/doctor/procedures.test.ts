@@ -110,7 +110,7 @@ describe("on Kubernetes", () => {
     metadata: { name: "milvusc-lock-shop", labels: { "milvusc/lock": "shop" } },
     data: { job: "move", unfinished: "yes", finish: "sh disks.sh" },
   };
-  const move = { code, commands: ["sh move.sh"] };
+  const move = { code, commands: [], help: expect.stringContaining("milvusc 0.18") };
 
   test.each([
     ["a lock", { configmaps: [lock] }, { code, commands: ["sh disks.sh"] }],

@@ -1,8 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  decodeMessage,
-  encodeMessage,
-} from "../../../src/operate/doctor/collect/inside/protobuf.ts";
+import { decodeMessage, encodeMessage } from "../../../src/operate/cluster/inside/protobuf.ts";
 
 const decode = (hex: string) => decodeMessage(Buffer.from(hex, "hex"));
 

@@ -138,7 +138,7 @@ describe("the tasks of the pod", () => {
       mkdirSync(join(root, folder), { recursive: true });
     for (const name of [".hidden", "-x", "a b/new\nline", "lost+found/junk"])
       writeFileSync(join(root, "from", name), name);
-    const script = `${readFileSync("src/operate/procedures/file-tasks.sh", "utf8")}\n${change}\n${task}`;
+    const script = `${readFileSync("src/operate/jobs/file-tasks.sh", "utf8")}\n${change}\n${task}`;
     const inRoot = script.replace(/(?<= )\/(from|to)\b/g, `${root}/$1`);
     const { status, stdout } = spawnSync("bash", ["-c", inRoot], { encoding: "utf8" });
     return [status, stdout];

@@ -225,8 +225,8 @@ const verbs = {
       // Only `milvusc apply` sends a list of operations to the server.
       const toMerge = (key) =>
         Array.isArray(patch) ? patchedLocally(structuredClone(cluster.get(key)), patch) : patch;
-      for (const key of keys) cluster.patch(key, toMerge(key), "dry-run" in flags);
-      return flags.output ? printJson(cluster, [cluster.get(keys[0])]) : "";
+      const patched = keys.map((key) => cluster.patch(key, toMerge(key), "dry-run" in flags));
+      return flags.output ? printJson(cluster, patched) : "";
     }
     return printed(
       objects.map((one) => patchedLocally(one, patch)),

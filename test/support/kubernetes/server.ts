@@ -57,7 +57,7 @@ export class ApiServer {
     const next = JSON.parse(JSON.stringify({ apiVersion: "v1", ...object }));
     this.addDefaults(next);
     if (old && !isDeepStrictEqual(fixedFields(old), fixedFields(next)))
-      refuse("Invalid", `${old.kind} "${old.metadata.name}" is invalid: field is immutable`);
+      refuse("Invalid", `${old.kind} "${old.metadata.name}" is invalid: Forbidden`);
     if (isDryRun) return next;
     if (JSON.stringify(old) === JSON.stringify(next)) return old;
 

@@ -56,7 +56,9 @@ export const refusalKinds: readonly RefusalKind[] = Object.entries(groups).flatM
 /** The codes that `--allow` accepts. */
 export const allowableCodes: readonly string[] = [
   ...Object.keys(outageRefusals),
+  "too-little-room",
   "undone-revision",
+  "unenforced-policies",
   "wrong-root-password",
 ];
 

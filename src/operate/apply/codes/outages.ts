@@ -20,6 +20,13 @@ export const outageRefusals = {
       "the error message. If you know that the credentials are the same, run `milvusc apply " +
       "--allow changed-store-secret`.",
   },
+  "failed-change": {
+    summary: "the plan repeats a change that failed and was reverted",
+    why: "The change would take Milvus down again, also next to an unrelated edit.",
+    help:
+      "Remove the change from the cluster file or the overlay. If you've fixed its cause in another way, run " +
+      "`milvusc apply --allow failed-change`.",
+  },
   "stranded-replica": {
     summary: "there would be fewer query or streaming nodes than loaded in-memory replicas",
     why: "A replica without a node can't be loaded, and searches that are sent to it can fail.",

@@ -4,7 +4,7 @@ import { checkFileName } from "../../../../targets/compose/names.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { fieldsOf, listOf } from "../../../base/fields.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import { formatBytes } from "../../../ir/quantity.ts";
+import { formatAmount } from "../../../ir/quantity.ts";
 import { currentText } from "../../../view/value.ts";
 import type { Workload } from "../../../view/view.ts";
 import { isPodman, isSnap, runsOn, sharesFiles } from "../../cluster/docker/info.ts";
@@ -45,8 +45,8 @@ const notice = defineNotices({
   },
   "limit-above-engine-memory": {
     effect: "none",
-    text: message`${"name"} has a memory limit of ${"limit"}, but the container host only has ${"available"}. It
-      will start, but may be killed under load.`,
+    text: message`the containers' memory limits add up to ${"limit"}, but the container host only has ${"available"}.
+      They will start, but may be killed under load.`,
   },
 });
 
@@ -102,7 +102,7 @@ export async function checkHost(
       ...refuseSnap(project, comparison),
     ],
     warnings: [
-      ...warnOfMemory(project, starting),
+      ...(starting.length > 0 ? warnOfMemory(project, comparison.services) : []),
       ...warnOfIncludedPaths(project),
       ...warnOfQuickStart(project),
       ...(shortNames.length > 0
@@ -254,15 +254,17 @@ function refuseProcessors(
     }));
 }
 
+/** The kernel keeps some memory for itself, so a host with 8 GB reports less. */
 function warnOfMemory({ info }: Project, services: readonly Workload[]): readonly Notice[] {
   const total = info.MemTotal ?? info.host?.memTotal;
-  return services.flatMap(({ name, limits, requests }) => {
-    const bytes = Number((limits.memory ?? requests.memory)?.text);
-    if (!total || !(bytes > total)) return [];
+  const bytes = services
+    .filter(({ isTask }) => !isTask)
+    .map(({ count, limits, requests }) => count * Number((limits.memory ?? requests.memory)?.text))
+    .reduce((sum, amount) => sum + (amount || 0), 0);
+  if (!total || bytes <= 1.1 * total) return [];
 
-    const available = `${(total / 2 ** 30).toFixed(1)}Gi`;
-    return notice("limit-above-engine-memory", { name, limit: formatBytes(bytes), available });
-  });
+  const available = `${(total / 2 ** 30).toFixed(1)}Gi`;
+  return [notice("limit-above-engine-memory", { limit: formatAmount(bytes), available })];
 }
 
 /** The snap's AppArmor profile denies the first `exec` of such a container (bugs.launchpad.net/snapd/+bug/1908448). */

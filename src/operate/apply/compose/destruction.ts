@@ -7,6 +7,7 @@ import { textAt } from "../../../view/node.ts";
 import { placeOf } from "../../../view/paths.ts";
 import { currentText, resolvedOf } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
+import { createKeeper, removeKeepers } from "../../cluster/docker/keepers.ts";
 import { hasComposeName, isProvablyOurs } from "../../cluster/docker/ownership.ts";
 import {
   type EngineContainer,
@@ -73,10 +74,19 @@ export async function planDestruction(
   );
   const ofProject = refuseOtherProject(project, inventory);
 
-  // `docker volume prune` spares the volumes of a stopped container. But a reboot would start one with `always`.
+  // `docker volume prune` spares the volumes of a stopped container. But a reboot would start one with `always`,
+  // so a keeper takes the place of those.
   const startsAtBoot = ours.some(({ restartPolicy }) => restartPolicy === "always");
   const keepsContainers = command === "stop" && !startsAtBoot;
   const active = ours.filter(isActive);
+  const [image] = ours.map(({ raw }) => raw.Image);
+  const needsKeeper = image !== undefined && volumes.length > 0 && inventory.keepers.length === 0;
+  const ofKeeper =
+    command === "stop"
+      ? needsKeeper
+        ? [createKeeper(engine, name, volumes, image)]
+        : []
+      : removeKeepers(engine, inventory.keepers);
   const action = keepsContainers
     ? {
         removed: [],
@@ -89,6 +99,7 @@ export async function planDestruction(
           ...networks.removed.map((network) => `Network ${network.name}`),
         ],
         steps: [
+          ...ofKeeper.map((words) => commandStep(words)),
           ...removeContainers(project, ours, "final"),
           ...removeNetworks(project, networks.removed),
         ],
@@ -133,8 +144,8 @@ function refuseDataLoss(
     {
       code: "unkept-data",
       reason:
-        `\`milvusc destroy\` is meant to keep your data, but the data of ${listed(services)} isn't on a ` +
-        "volume, so it would be deleted with the containers",
+        `this command is meant to keep your data, but the data of ${listed(services)} isn't on a ` +
+        "volume, so it could be lost with the containers",
       remedy: [
         "To keep the data, migrate it to a volume first. See `milvusc explain moving-data`.",
       ],

@@ -3,9 +3,11 @@
 import { layOut } from "../../../../targets/compose/layout.ts";
 import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
+import { backupKey, hasBackup } from "../../../review/changes/kinds/protections.ts";
 import { isSetIn } from "../../../view/project/env-files.ts";
 import { readCrashLines } from "../../cluster/crash-log.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
+import { removeKeepers } from "../../cluster/docker/keepers.ts";
 import { isOneOff, projectLabel } from "../../cluster/docker/objects.ts";
 import {
   type EngineContainer,
@@ -29,6 +31,7 @@ import { ProjectRecords } from "../record/docker.ts";
 import { EnvFile } from "../secrets/env-file.ts";
 import { refuseUnproven } from "../secrets/recovery.ts";
 import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
+import { commandStep } from "../steps/step.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { compareProject, type ProjectComparison } from "./comparison.ts";
@@ -116,11 +119,18 @@ export class Compose implements Installer {
     if (refusals.length > 0) return { ...installed, notes: [], refusals };
     return {
       ...installed,
+      steps: [
+        ...installed.steps,
+        // It would make `docker compose down -v` fail.
+        ...removeKeepers(project.engine, inventory.keepers).map((words) => commandStep(words)),
+      ],
       notes: [
         ...installed.notes,
         ...describeRedeclared(wanted.view, inventory),
         ...describeShadows(project, inventory, this.#host),
-        ...(installed.steps.length > 0 ? adviseOnCron(project, this.#host) : []),
+        ...(installed.steps.length > 0 && (await this.#isBackupNew())
+          ? adviseOnCron(project, this.#host)
+          : []),
       ],
     };
   }
@@ -156,6 +166,11 @@ export class Compose implements Installer {
 
   readDestruction(recorded: OwnData = {}, command?: StopCommand): Promise<Destruction> {
     return planDestruction(this.#project, recorded, command);
+  }
+
+  async #isBackupNew(): Promise<boolean> {
+    if (!hasBackup(this.#project.built.view)) return false;
+    return (await this.records.read())?.cluster.settings[backupKey] === undefined;
   }
 
   #createWatch(earlier: readonly EngineContainer[]): Watch {

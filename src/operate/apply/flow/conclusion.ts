@@ -7,15 +7,15 @@ import {
   renderNotice,
 } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { type Failure, Interruption } from "../../cluster/tools.ts";
-import type { Diagnosis } from "../../doctor/diagnosis.ts";
+import { Failure, Interruption } from "../../cluster/tools.ts";
+import type { Check, Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport, renderSummary } from "../../doctor/report.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
 import { Breakdown } from "../breakdown.ts";
 import { Timeout } from "../carry-out.ts";
 import { warnOfDroppedProtections } from "../record/protections.ts";
 import type { Outcome } from "../report.ts";
-import { describeService, diagnose, nodeFaults } from "./finding.ts";
+import { createRun, describeService, diagnose, nodeFaults } from "./finding.ts";
 import { describeWayBack } from "./history.ts";
 import {
   awaitSearches,
@@ -25,7 +25,7 @@ import {
   nameUnfinished,
   type Start,
 } from "./searches.ts";
-import type { Session } from "./session.ts";
+import { catchFailure, type Session } from "./session.ts";
 
 const notice = defineNotices({
   "released-collections": {
@@ -61,6 +61,8 @@ export interface Conclusion {
   readonly outcome: Outcome;
   /** The run has failed only because the wait has ended. Going back would load everything once more. */
   readonly isLate?: true;
+  /** The run has failed although the change works. */
+  readonly isWorking?: true;
   /** Set if the change has to be reverted. */
   readonly breakdown?: Breakdown;
   /** After a success: Milvus has answered a request. */
@@ -74,15 +76,18 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   if (environment.user.interruption.aborted) throw new Interruption();
   if (failure) output.failure(failure);
 
-  if (failure instanceof Breakdown && steps.reverts)
-    return { outcome: "failed", breakdown: failure };
+  const breakdown = failure && steps.reverts && (await findBreakdown(session, failure, steps));
+  if (breakdown) {
+    if (breakdown !== failure) output.failure(breakdown);
+    return { outcome: "failed", breakdown };
+  }
 
   const ending = failure
     ? await lookAfterFailure(session, failure)
     : await awaitSearches(session, steps).catch(keepBreakdown);
   if (ending instanceof Breakdown) return await conclude(session, { ...steps, failure: ending });
 
-  const { diagnosis, awaited } = ending;
+  const { diagnosis, awaited, searched = {} } = ending;
   const answers = diagnosis.checks.some(
     ({ name, outcome }) => name === "request" && outcome === "passed",
   );
@@ -90,26 +95,28 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
     outcome: isUnchanged ? "unchanged" : "applied",
     ...(answers && { isConfirmed: true }),
   };
-  const hasEnded = failure === undefined && awaited.length === 0;
+  const hasEnded = failure === undefined && awaited.length === 0 && !searched.failure;
+  if (searched.obstacle && steps.searches?.kind === "known")
+    output.error(`warning: couldn't repeat the test searches: ${searched.obstacle}\n`);
   const caveat = warnOfDroppedProtections(report.plan?.history);
 
   if (hasEnded && (isHealthy(diagnosis) || diagnosis.status === "unseen"))
     steps.onSuccess?.(session, diagnosis);
 
   if (hasEnded && isHealthy(diagnosis)) {
-    const render = isUnchanged ? renderSummary : renderReport;
+    const render = isUnchanged || saysNothingNew(diagnosis, before) ? renderSummary : renderReport;
     // The list of containers says nothing new when all are ready.
     const caveats = [caveat, warnOfReleased(before, diagnosis)].filter(
       (found) => found !== undefined,
     );
     const closing = caveats.map(renderNotice).join(" ") || undefined;
     output.print(render({ ...diagnosis, containers: [] }, output.style, closing));
-    return success;
+    return failForOpenStores(session, diagnosis) ?? success;
   }
   output.print(renderReport(diagnosis, output.style));
   if (caveat) output.error(`warning: ${renderNotice(caveat)}\n`);
 
-  const service = describeService(diagnosis);
+  const service = searched.failure ? "Clients' searches fail." : describeService(diagnosis);
   if (hasEnded && diagnosis.status === "unseen") {
     output.error(
       `\nAll workloads are ready. ${service} To check again later, run \`milvusc doctor\`.\n`,
@@ -118,7 +125,7 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   }
 
   const isLate = awaited.length > 0;
-  const cause = isLate ? `timed out waiting for ${nameSome(awaited)}` : undefined;
+  const cause = isLate ? `timed out waiting for ${nameSome(awaited)}` : searched.failure;
   const advice = isLate ? adviseOnDelay(diagnosis) : adviseOnFault(session, diagnosis, steps);
   report.failure = `${cause ?? failure?.message ?? "the health checks found a problem"}. ${service}`;
 
@@ -129,6 +136,60 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   ];
   output.error(`\n${lines.join("\n")}\n`);
   return { outcome: "failed", ...(isLate && { isLate }) };
+}
+
+/** A step can fail for a passing reason, so the same test as after any other change decides whether to revert. */
+async function findBreakdown(
+  session: Session,
+  failure: Failure,
+  steps: Steps,
+): Promise<Breakdown | undefined> {
+  if (failure instanceof Breakdown) return failure;
+  if (failure instanceof Timeout) return undefined;
+
+  const test = async (): Promise<void> => {
+    await createRun(session, true).wait(false);
+    await awaitSearches(session, steps);
+  };
+  const result = await catchFailure(test());
+  return result instanceof Breakdown ? result : undefined;
+}
+
+/** Returns whether the doctor found the same before the change, and no check has a worse outcome now. */
+function saysNothingNew(
+  { diagnostics, checks }: Diagnosis,
+  before: Diagnosis | undefined,
+): boolean {
+  const isKnown = ({ name, outcome }: Check): boolean =>
+    outcome === "passed" ||
+    before?.checks.some((check) => check.name === name && check.outcome === outcome) === true;
+  return (
+    before !== undefined &&
+    checks.every(isKnown) &&
+    diagnostics.every(({ code }) => before.diagnostics.some((earlier) => earlier.code === code))
+  );
+}
+
+/** Authentication protects nothing while every pod can read and replace root's password in etcd. */
+function failForOpenStores(
+  { built, request, output, report }: Session,
+  { diagnostics }: Diagnosis,
+): Conclusion | undefined {
+  const code = "unenforced-policies";
+  const isOpen = diagnostics.some((diagnostic) => diagnostic.code === code);
+  if (!isOpen || !built.resolved.deployment.authorization || request.allowed.includes(code))
+    return undefined;
+
+  const failure = new Failure(
+    "Milvus is running, but any pod can replace its root password in etcd, because this Kubernetes cluster " +
+      "doesn't enforce NetworkPolicies",
+    [
+      `Turn on their enforcement. To accept the risk instead, run \`milvusc apply --allow ${code}\`.`,
+    ],
+  );
+  output.failure(failure);
+  report.failure = failure.message;
+  return { outcome: "failed", isWorking: true };
 }
 
 function keepBreakdown(error: unknown): Breakdown {

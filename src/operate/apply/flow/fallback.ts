@@ -7,18 +7,14 @@ import { Failure } from "../../cluster/tools.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { loadPlatform } from "../../platforms/index.ts";
 import type { Plan } from "../plan.ts";
-import {
-  type Archive,
-  collectFiles,
-  haveSameFiles,
-  type RevisionFiles,
-} from "../record/archive.ts";
+import { type Archive, haveSameFiles, type RevisionFiles } from "../record/archive.ts";
 import type { SavedRevision } from "../record/format.ts";
 import type { History } from "../record/history.ts";
 import { describeRevision } from "../record/revision.ts";
 import { findLastWorking } from "../record/revisions.ts";
 import { changesCluster } from "../steps/step.ts";
-import { readArchive } from "./revisions.ts";
+import { collectSessionFiles, readArchive } from "./revisions.ts";
+import { describeSearchTest, prepareSearchTest, type SearchTest } from "./search-test.ts";
 import type { Session } from "./session.ts";
 
 /** The revision to which a failed change is reverted. */
@@ -29,7 +25,7 @@ export interface Fallback {
   readonly isInherited: boolean;
 }
 
-export interface Prospect {
+interface Prospect {
   readonly fallback?: Fallback;
   /** What the plan says about a failure. */
   readonly note?: string;
@@ -40,15 +36,43 @@ const continuedSeconds = 3600;
 
 const noRevert = "If this change fails, milvusc won't revert it";
 
-export const alreadyBroken = `${noRevert}, because Milvus already has a problem and the change may be the repair.`;
+const alreadyBroken = `${noRevert}, because Milvus already has a problem and the change may be the repair.`;
 
 /** Returns the note of a plan whose change is final. `why` is a clause. */
 export function describeFinalChange(why: string): string {
   return `This change cannot be undone automatically, because ${why}. If it fails, milvusc won't revert it.`;
 }
 
+/** What a run knows before it shows its plan, so that the plan only promises what will happen. */
+export interface Outlook extends Prospect {
+  readonly before?: Diagnosis | undefined;
+  readonly searches?: SearchTest | undefined;
+}
+
+export async function lookAhead(session: Session, plan: Plan): Promise<Outlook> {
+  const { request, doctor } = session;
+  const prospect = await findFallback(session, plan);
+  const { fallback, note } = prospect;
+  const mayUnload = plan.presence !== "none" && plan.difference.changes.length > 0;
+  const promises = fallback !== undefined && request.reverts;
+  if (!(mayUnload || fallback) || (request.isDryRun && !promises)) return prospect;
+
+  const [before, searches] = await Promise.all([
+    plan.steps.length > 0 ? doctor.diagnoseBefore() : undefined,
+    prepareSearchTest(session, fallback?.isInherited === true),
+  ]);
+  if (fallback?.isInherited === false && before && isBroken(before))
+    return { before, searches, ...(promises && { note: alreadyBroken }) };
+  return {
+    ...prospect,
+    before,
+    searches,
+    ...(promises && note && { note: `${note} ${describeSearchTest(searches)}` }),
+  };
+}
+
 /** Returns what would happen if the change failed. `--no-revert` only removes the promise, not the way back. */
-export async function findFallback(session: Session, plan: Plan): Promise<Prospect> {
+async function findFallback(session: Session, plan: Plan): Promise<Prospect> {
   const { history, presence, steps, difference } = plan;
   if (history === undefined || presence === "none") return {};
   if (!changesCluster(steps) && findInterrupted(session, history) === undefined) return {};
@@ -79,7 +103,7 @@ async function weighFallback(
   history: History,
   archive: Archive | undefined,
 ): Promise<Prospect> {
-  const current = collectFiles(session.built, session.cluster);
+  const current = collectSessionFiles(session);
   const { revisions, isReady } = history.survey;
 
   const interrupted = findInterrupted(session, history);
@@ -111,7 +135,7 @@ async function weighFallback(
   }
   if (haveSameFiles(current, files))
     return {
-      note: `${noRevert}, because ${name}, which worked last, has the same generated files.`,
+      note: `${noRevert}, because ${name}, which was applied last, has the same generated files.`,
     };
 
   const obstacle = await findObstacle(session, files);

@@ -19,12 +19,12 @@ const watches = createCache<BreakdownWatch>();
 export function watchOf({ environment, request }: Session): BreakdownWatch {
   return watches(
     [environment],
-    () => new BreakdownWatch(request.allowed.includes("unschedulable-pod")),
+    () => new BreakdownWatch(request.allowed.includes("unschedulable-pod"), environment.seconds),
   );
 }
 
 /** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
-export function createRun(session: Session): Run {
+export function createRun(session: Session, reverts = false): Run {
   const { installer, environment, output } = session;
   const startedAt = environment.machine.now();
   const elapsed = (): number => environment.machine.now() - startedAt;
@@ -58,7 +58,7 @@ export function createRun(session: Session): Run {
     onTick: isTerminal ? () => output.activity("still running", elapsed()) : undefined,
     onStall,
   };
-  return new Run(installer, environment, listener, watchOf(session));
+  return new Run(installer, environment, listener, watchOf(session), reverts);
 }
 
 /** Returns what `milvusc doctor` finds now. `seconds` is its `--timeout`. */

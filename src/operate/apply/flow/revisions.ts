@@ -8,6 +8,7 @@ import {
   collectFiles,
   haveSameFiles,
   packArchive,
+  type RevisionFiles,
   unpackArchive,
 } from "../record/archive.ts";
 import type { SavedRevision } from "../record/format.ts";
@@ -19,6 +20,11 @@ import { catchFailure, type Session, withLock } from "./session.ts";
 interface Description extends Pick<SavedRevision, "action" | "summary" | "restores" | "fallback"> {
   /** The revision that a revert undoes. One write says that it has failed, and that the revert has begun. */
   readonly failed?: number;
+}
+
+/** Returns what a revision of this run stores. */
+export function collectSessionFiles({ built, cluster, installer }: Session): RevisionFiles {
+  return collectFiles(built, cluster, installer.overlaid);
 }
 
 /** Returns the stored files, or undefined if the user may not read them. */
@@ -63,7 +69,7 @@ async function saveFiles(
     const kept = Object.entries(stored).filter(([key]) =>
       revisions.some(({ number, action }) => number === Number(key) && action !== "stop"),
     );
-    const files = collectFiles(session.built, session.cluster);
+    const files = collectSessionFiles(session);
     await session.installer.records.writeArchive(
       packArchive({ ...Object.fromEntries(kept), [current]: files }),
     );
@@ -123,7 +129,7 @@ export async function recordOutcome(
 
 /** After a run without steps has seen Milvus work, makes sure that the last revision is what runs. */
 export async function recordWorking(session: Session, plan: Plan): Promise<void> {
-  const { installer, built, cluster } = session;
+  const { installer, built } = session;
   const last = plan.history?.survey.revisions.at(-1);
   const archive = await readArchive(session);
 
@@ -131,7 +137,7 @@ export async function recordWorking(session: Session, plan: Plan): Promise<void>
     last !== undefined &&
     last.action !== "stop" &&
     !isManualReturn(last) &&
-    (archive === undefined || haveSameFiles(collectFiles(built, cluster), archive[last.number]));
+    (archive === undefined || haveSameFiles(collectSessionFiles(session), archive[last.number]));
   if (isLast) {
     if (last.outcome !== "succeeded") await recordOutcome(session, "succeeded", last.number);
     return;

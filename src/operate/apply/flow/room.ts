@@ -4,10 +4,13 @@ import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { idleBytes } from "../../../catalog/sizing/load.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import { noteOf, titles } from "../../../review/changes/headings.ts";
+import type { Change } from "../../../review/changes/kind.ts";
+import { tooLittleRoom } from "../../../review/changes/kinds/loaded-data.ts";
 import { copiesOf, roomOfCopy } from "../../../review/changes/room.ts";
 import { withRoomEffects } from "../../../review/changes/room-effects.ts";
 import type { View } from "../../../view/view.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
+import { type Refusal, refusalCodeOf } from "../codes/index.ts";
 import { type Plan, withFindings } from "../plan.ts";
 import type { Session } from "./session.ts";
 
@@ -22,7 +25,7 @@ const notice = defineNotices({
 export const unmeasuredMemory = notice("unmeasured-memory");
 
 /** Returns the plan with the ranks that the loaded data gives it. Only a shrinking room needs the doctor. */
-export async function weighRoom({ built, doctor }: Session, plan: Plan): Promise<Plan> {
+export async function weighRoom({ built, doctor, request }: Session, plan: Plan): Promise<Plan> {
   const { installedView, refusals, difference } = plan;
   if (installedView === undefined || refusals.length > 0) return plan;
 
@@ -42,7 +45,23 @@ export async function weighRoom({ built, doctor }: Session, plan: Plan): Promise
   if (changes.length === 0) return plan;
 
   const ranked = { ...difference, changes, rank: worstRank(changes) };
-  return { ...plan, difference: { ...ranked, note: noteOf(ranked, titles.nothing) } };
+  const shortages = changes.filter(
+    ({ code }) => code === tooLittleRoom.code && !request.allowed.includes(code),
+  );
+  return {
+    ...plan,
+    difference: { ...ranked, note: noteOf(ranked, titles.nothing) },
+    refusals: shortages.map(refuseShortage),
+  };
+}
+
+function refuseShortage(change: Change): Refusal {
+  const override = `To go ahead anyway, run \`milvusc apply --allow ${change.code}\`.`;
+  return {
+    code: refusalCodeOf(change),
+    reason: change.message,
+    remedy: [change.why, ...(change.help ? [change.help] : []), override],
+  };
 }
 
 /** Returns whether the doctor has seen that no collection is loaded. */

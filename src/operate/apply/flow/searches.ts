@@ -5,7 +5,9 @@ import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { withoutApplications } from "../../doctor/verdict.ts";
 import { Breakdown } from "../breakdown.ts";
 import type { Cause } from "../installer.ts";
-import { createRun, diagnose } from "./finding.ts";
+import { isBroken } from "./fallback.ts";
+import { createRun, diagnose, watchOf } from "./finding.ts";
+import { repeatSearches, type SearchResult, type SearchTest } from "./search-test.ts";
 import type { Session } from "./session.ts";
 
 /** For so long after the last pod is ready, Milvus may still be finding its roles and stores. */
@@ -17,6 +19,9 @@ const starvingSeconds = 30;
 /** The doctor's requests are work for Milvus too, and a handover can take half an hour. */
 const pauseSeconds = 5;
 
+/** A load shows no percentage on every version and role, but the memory that it fills does show. */
+const leastGrowthBytes = 64 * 2 ** 20;
+
 /** A slow load alone can cause these errors. */
 const effectsOfLoading = ["unloaded-collection", "incomplete-copy", "unserved-request"];
 
@@ -26,6 +31,7 @@ export interface Start {
   readonly before?: Diagnosis | undefined;
   /** The caller reverts the change after a `Breakdown`, so no time is spent on a report. */
   readonly reverts?: boolean;
+  readonly searches?: SearchTest | undefined;
   /** Milvus can run out of memory while it loads its data, long after it was ready. This then throws a `Breakdown`. */
   readonly isCrashing?: () => Promise<boolean>;
 }
@@ -34,15 +40,22 @@ export interface Ending {
   readonly diagnosis: Diagnosis;
   /** What the wait has not seen to its end, such as `the collection c (40%)`. Empty after a success or a fault. */
   readonly awaited: readonly string[];
+  readonly searched?: SearchResult;
 }
 
-/** Returns the doctor's last diagnosis. A fault gets a minute to pass, and a delay the whole `--timeout`. */
+/**
+ * Returns the doctor's last diagnosis. A fault gets a minute to pass, and a delay the whole `--timeout`. If the caller
+ * reverts, this throws a `Breakdown` for a Milvus that doesn't serve what it served before, and makes no progress.
+ */
 export async function awaitSearches(session: Session, start: Start): Promise<Ending> {
   const { machine, seconds } = session.environment;
   const began = machine.now();
   let faultlessAt = began;
   let doctorSeconds: number = limits.allSeconds;
   let fedAt = began;
+  let mostBytes = 0;
+  const watch = watchOf(session);
+  watch.noteProgress(began);
   let loads: readonly string[] = [];
   let previous: Diagnosis | undefined;
   let couldSee = start.before !== undefined && seesLoads(start.before);
@@ -59,8 +72,19 @@ export async function awaitSearches(session: Session, start: Start): Promise<End
     // One request can fail on a busy host. So what the doctor could see once, it gets a minute to see again.
     couldSee ||= seesLoads(diagnosis);
     const hasLostSight = couldSee && !seesLoads(diagnosis);
-    const isWorking = awaited.length === 0 && isHealthy(diagnosis) && !hasLostSight;
-    if (isWorking) return { diagnosis, awaited };
+    const searched = start.searches ? await repeatSearches(session, start.searches) : {};
+    const isUnsure = hasLostSight || (searched.obstacle && start.searches?.kind === "known");
+    const isWorking =
+      awaited.length === 0 && isHealthy(diagnosis) && !searched.failure && !isUnsure;
+    if (isWorking) return { diagnosis, awaited, searched };
+
+    const bytes = (diagnosis.room ?? []).reduce((sum, { memory }) => sum + (memory?.used ?? 0), 0);
+    const hasGrown = awaited.length > 0 && bytes >= mostBytes + leastGrowthBytes;
+    if (hasGrown) mostBytes = bytes;
+    if (hasGrown || diagnosis.stopping || hasAdvanced(diagnosis, previous))
+      watch.noteProgress(machine.now());
+    const outage = start.reverts ? describeOutage(diagnosis, searched, start) : undefined;
+    if (outage) watch.judgeStall(outage, machine.now());
 
     const isStuck = isStuckAsBefore(diagnosis, start.before) && !hasAdvanced(diagnosis, previous);
     const isDelayed = awaited.length > 0 && !isStuck;
@@ -73,13 +97,34 @@ export async function awaitSearches(session: Session, start: Start): Promise<End
     const hasSettled = machine.now() - faultlessAt >= settlingSeconds;
     const isFailing = withoutApplications(diagnosis).status === "failing";
     const isOldFault = isFirst && start.isUnchanged && isFailing && !isDelayed;
-    if (elapsed >= seconds || hasSettled || isOldFault) return { diagnosis, awaited };
+    if (outage && hasSettled) throw new Breakdown(outage);
+    const isOver = elapsed >= seconds || hasSettled || (isOldFault && !outage);
+    if (isOver) return { diagnosis, awaited, searched };
 
-    await showProgress(session, { diagnosis, awaited }, elapsed);
+    const waiting = awaited.length === 0 && searched.failure ? ["searches to work"] : awaited;
+    await showProgress(session, { diagnosis, awaited: waiting }, elapsed);
     if (diagnosis.ranOutOfTime)
       doctorSeconds = Math.max(limits.allSeconds, Math.min(2 * doctorSeconds, seconds - elapsed));
     await createRun(session).pause(isDelayed ? pauseSeconds : undefined);
   }
+}
+
+/** Returns what no longer works, as a clause. A load that a client has begun since the change doesn't count. */
+function describeOutage(
+  diagnosis: Diagnosis,
+  { failure, obstacle }: SearchResult,
+  { before, searches }: Start,
+): string | undefined {
+  if (failure) return failure;
+
+  const unfinished = nameUnfinished(diagnosis);
+  const lost = unfinished.find((name) => before?.collections?.loaded.includes(name));
+  if (lost) return `collection "${lost}" hasn't been loaded again`;
+
+  const hasSearched = searches !== undefined && searches.kind !== "impossible" && !obstacle;
+  if (hasSearched || unfinished.length > 0 || !isBroken(diagnosis)) return undefined;
+  const failed = diagnosis.checks.find(({ outcome }) => outcome === "failed");
+  return `Milvus fails its health checks${failed ? `: ${failed.text}` : ""}`;
 }
 
 /** `running`: all is up and no check has failed, but the doctor could not make each of them, and says so. */
@@ -152,6 +197,8 @@ function isStarved(diagnosis: Diagnosis): boolean {
 /** Returns whether a collection is further in its load than it was `earlier`. */
 function hasAdvanced({ collections }: Diagnosis, earlier: Diagnosis | undefined): boolean {
   const loads = earlier?.collections?.loading ?? [];
+  if (loads.some(({ name }) => collections?.loaded.includes(name))) return true;
+
   const percents = new Map(loads.map(({ name, percent }) => [name, percent]));
   return (collections?.loading ?? []).some(
     ({ name, percent = 0 }) => percent > (percents.get(name) ?? 100),

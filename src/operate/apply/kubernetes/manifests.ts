@@ -31,15 +31,23 @@ export async function openManifests(
   built: Built,
   namespace: Namespace,
   disk: Files,
+  stored?: readonly unknown[],
 ): Promise<Installer> {
   const emitted = objectsOf(built.view.files).filter(({ kind }) => kind !== "Kustomization");
-  const overlays = findOverlays(disk, built);
-  const { objects: wanted, refusal } = await layOver(namespace.tools, emitted, overlays);
+  const overlays = stored ? [] : findOverlays(disk, built);
+  const { objects: wanted, refusal } = stored?.length
+    ? {
+        objects: objectsOf([fileOf({ name: "the stored overlay", text: "" }, stored)]),
+        refusal: undefined,
+      }
+    : await layOver(namespace.tools, emitted, overlays);
+  const overlay = stored?.length ? { file: "the revision's overlay" } : overlays[0];
 
   const hasNamespace = wanted.some(({ kind }) => kind === "Namespace");
   const preflight = createPreflight(namespace, built);
   return {
     subject: namespace.subject,
+    overlaid: overlay ? wanted : [],
     tools: namespace.tools,
     lock: new NamespaceLock(namespace, hasNamespace),
     secrets: new NamespaceSecrets(built, namespace, wanted),
@@ -47,7 +55,7 @@ export async function openManifests(
     read: async () =>
       refusal
         ? { ...nothingInstalled, refusals: [refusal] }
-        : await readManifests(built, namespace, wanted, overlays[0], preflight),
+        : await readManifests(built, namespace, wanted, overlay, preflight),
     check: preflight.check,
     tryOut: preflight.tryOut,
     readDestruction: (recorded = {}) => readManifestDestruction(built.view, namespace, recorded),
@@ -59,7 +67,7 @@ async function readManifests(
   built: Built,
   namespace: Namespace,
   written: readonly KubeObject[],
-  overlay: Overlay | undefined,
+  overlay: Pick<Overlay, "file"> | undefined,
   preflight: Preflight,
 ): Promise<Installed> {
   const [{ wanted, kept }, disks] = await Promise.all([

@@ -22,7 +22,7 @@ export const runningKinds = "deployments,statefulsets,jobs,pods";
 /** A member that runs can be unready for a moment, as during an election. */
 const patienceSeconds = 60;
 
-/** Returns the `runningKinds` of the namespace, and the warnings and nodes that may explain a delay. */
+/** Returns the `runningKinds` of the namespace, and the warnings, ReplicaSets and nodes that may explain a delay. */
 export async function readRunning(namespace: Namespace): Promise<readonly KubeObject[]> {
   const running = await namespace.list(runningKinds);
   if (running.filter(isWorkload).every(isRolledOut)) return running;
@@ -33,13 +33,15 @@ export async function readRunning(namespace: Namespace): Promise<readonly KubeOb
     "type=Warning",
     ...(lacksNode ? scaleUpReasons : []).map((reason) => `reason=${reason}`),
   ];
-  const [events, nodes] = await Promise.all([
-    Promise.all(
-      selectors.map((selector) => namespace.tryList("events", `--field-selector=${selector}`)),
-    ),
+  const hasRollout = running.some((object) => object.kind === "Deployment" && !isRolledOut(object));
+  const [lists, nodes] = await Promise.all([
+    Promise.all([
+      ...selectors.map((selector) => namespace.tryList("events", `--field-selector=${selector}`)),
+      ...(hasRollout ? [namespace.tryList("replicasets")] : []),
+    ]),
     readSuspectNodes(namespace, running, (pod) => isLongUnready(pod, now)),
   ]);
-  return [...running, ...events.flatMap(({ objects }) => objects), ...nodes];
+  return [...running, ...lists.flatMap(({ objects }) => objects), ...nodes];
 }
 
 /**
@@ -103,6 +105,7 @@ function describeUnready(workload: KubeObject): Unready {
   return {
     name: workload.metadata.name,
     role: workload.kind === "Job" ? "task" : main,
+    stage: `${workload.status?.updatedReplicas} ${workload.status?.readyReplicas}`,
     isDown: !workload.status?.readyReplicas && workload.spec?.replicas !== 0,
   };
 }

@@ -54,8 +54,7 @@ export async function connect(
   };
 
   const { running } = containers;
-  const servers = running.filter((container) => servesClients(identityOf(container)));
-  const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
+  const milvus = findServer(running);
   if (milvus === undefined) return { kind: "unreachable", why: "Milvus isn't running" };
 
   const etcd = running.find((container) => identityOf(container).role === "metadata");
@@ -78,6 +77,12 @@ export async function connect(
     }
   }
   return { kind: "unreachable", why: "milvusc couldn't query the Milvus REST API" };
+}
+
+/** Returns a proxy or the standalone instance, if possible a healthy one. */
+export function findServer(running: readonly Container[]): Container | undefined {
+  const servers = running.filter((container) => servesClients(identityOf(container)));
+  return servers.find(({ health }) => health === "healthy") ?? servers[0];
 }
 
 /** The same edit may turn TLS on or off, so the usual addresses follow that of the program. */

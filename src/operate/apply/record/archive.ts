@@ -1,5 +1,7 @@
 /** Defines the archive: the files of all revisions in one compressed text. Later releases must read it: only add. */
+
 import * as z from "zod/mini";
+import { isSame } from "../../../base/fields.ts";
 import { compress, decompress } from "../../../base/host/compression.ts";
 import { fileOf, type YamlFile } from "../../../view/node.ts";
 import type { Built } from "../../cluster/built.ts";
@@ -17,6 +19,8 @@ const revisionFiles = z.object({
   trees: z.array(
     z.object({ path: z.string(), header: z.string(), documents: z.array(z.unknown()) }),
   ),
+  /** With the `k8s` target, the objects as an overlay has patched them. Empty without one. Added in 0.21. */
+  overlaid: z.optional(z.array(z.unknown())),
   /** The cluster as `build --emit ir` prints it. */
   deployment: z.unknown(),
 });
@@ -28,10 +32,11 @@ export type RevisionFiles = z.infer<typeof revisionFiles>;
 /** By the number of the revision. */
 export type Archive = Readonly<Record<string, RevisionFiles>>;
 
-/** Returns what a revision stores of a build. That never includes `.env`, or another file of the user's. */
+/** Returns what a revision stores of a build. That never includes `.env`. */
 export function collectFiles(
   { files, snapshot, resolved }: Built,
   cluster: Cluster,
+  overlaid: readonly unknown[] | undefined,
 ): RevisionFiles {
   const trees = snapshot.files
     .filter((file) => "documents" in file)
@@ -45,6 +50,7 @@ export function collectFiles(
     files: files.map(({ path, text }) => ({ path, text })),
     merged: cluster.kind === "project" ? cluster.main.text : undefined,
     trees,
+    overlaid: overlaid && [...overlaid],
     deployment: resolved.deployment,
   };
 }
@@ -56,9 +62,11 @@ export function restoreTrees({ trees }: RevisionFiles, prefix = ""): readonly Ya
   );
 }
 
-/** Returns whether the two were built into the same generated files. */
+/** Returns whether the two were built into the same generated files, and patched in the same way. */
 export function haveSameFiles(first: RevisionFiles, second: RevisionFiles | undefined): boolean {
-  return JSON.stringify(first.files) === JSON.stringify(second?.files);
+  const isPatchedAlike =
+    !first.overlaid || !second?.overlaid || isSame(first.overlaid, second.overlaid);
+  return isPatchedAlike && JSON.stringify(first.files) === JSON.stringify(second?.files);
 }
 
 export function packArchive(files: Archive): string {

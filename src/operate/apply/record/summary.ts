@@ -7,7 +7,7 @@ import { normalizeKey } from "../../../catalog/configuration.ts";
 import { changeKinds, changeOf } from "../../../review/changes/compare.ts";
 import { holdsWhileStopped } from "../../../review/changes/guards.ts";
 import type { Change } from "../../../review/changes/kind.ts";
-import { protectionKeys } from "../../../review/changes/kinds/protections.ts";
+import { backupKey, hasBackup, protectionKeys } from "../../../review/changes/kinds/protections.ts";
 import {
   forceNewCluster,
   storeVariables,
@@ -59,6 +59,7 @@ export function summarizeView(view: ClusterView, resolveFolder: Survey["resolveF
     settings: {
       ...summarizeValues(publicKeys, (key) => settingOf(view, key)),
       ...summarizePasswords(view),
+      ...(hasBackup(view) && { [backupKey]: "true" }),
     },
   };
 }
@@ -175,6 +176,7 @@ export function toView(summary: Summary, view: ClusterView): ClusterView {
   return {
     ...view,
     cluster: summary.name,
+    hasBackup: backupKey in summary.settings,
     target: summary.target,
     place: mapValues(summary.place, known),
     mode: summary.mode,

@@ -95,7 +95,7 @@ export async function planRootPassword(
 }
 
 const afterStart =
-  "replace the default root password once Milvus is ready, because this version cannot set it at startup";
+  "check whether root still has the default password, which this version starts with, and replace it if so";
 const afterRestore =
   "check whether a restore brought back the default root password, and replace it if so";
 

@@ -7,10 +7,10 @@ import type { View } from "../../../view/view.ts";
 import { isLoginRejected, type Result, senderFor } from "../../cluster/inside/rest.ts";
 import type { Container } from "../../cluster/observations/observations.ts";
 import { findPasswordSetting } from "../../cluster/root-password.ts";
-import { identityOf, isCoordinator, servesClients } from "../../cluster/system.ts";
+import { identityOf, isCoordinator } from "../../cluster/system.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { Session } from "../flow/session.ts";
-import { listOrigins, requestSeconds } from "../procedures/client.ts";
+import { findServer, listOrigins, requestSeconds } from "../procedures/client.ts";
 import { openReader } from "../procedures/reader.ts";
 import { hidePasswords } from "./generation.ts";
 
@@ -92,8 +92,7 @@ export async function setRootPassword(
 /** The management port is for Milvus 2.3, and for `tls mutual`. `managementMetricsOnly` closes it. */
 async function requestChange(session: Session, present: string, wanted: string): Promise<Result> {
   const { running, exec } = await (await openReader(session)).openContainers();
-  const servers = running.filter((container) => servesClients(identityOf(container)));
-  const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
+  const milvus = findServer(running);
   if (milvus === undefined) return { kind: "unasked", text: "it isn't running" };
 
   const encode = (password: string): string => Buffer.from(password).toString("base64");

@@ -1,13 +1,19 @@
 /** Defines the basis of a plan: the files and the revision that it was made from. `apply --plan` compares it. */
+
 import * as z from "zod/mini";
+import { hideValue } from "../../../base/diagnostics/secrets/hide.ts";
+import { surelyNamesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { contentHash } from "../../../base/text/hash.ts";
 import { toolVersion } from "../../../base/version.ts";
+import { isKnownSetting, settingAt } from "../../../catalog/public-values.ts";
 import type { OutputFile } from "../../../compiler/artifact.ts";
+import type { KeyPath } from "../../../ir/value-keys.ts";
 import { loadYaml } from "../../../view/yaml.ts";
-import { changedFields, printField } from "../fields.ts";
+import { listChangedValues } from "../fields.ts";
 import type { SavedRevision } from "../record/format.ts";
 import { printStep } from "../steps/print.ts";
 import { changesCluster, type Step } from "../steps/step.ts";
+import { isDerived } from "./undone-work.ts";
 
 export const basisSchema = z.object({
   milvusc: z.string(),
@@ -41,7 +47,7 @@ export function describeBasis(
 }
 
 /**
- * Returns what a plan could print of a file. People attach plans to pull requests, and anyone could test guesses
+ * Returns all values of a file that aren't secrets. People attach plans to pull requests, and anyone could test guesses
  * against a hash of a password, or of a checksum that depends on one, such as that in the file's header.
  */
 function selectPublicContent({ path, text }: OutputFile): string {
@@ -49,7 +55,16 @@ function selectPublicContent({ path, text }: OutputFile): string {
 
   const documents = loadYaml({ name: path, text }).value?.documents ?? [];
   return documents
-    .flatMap(({ value }) => changedFields(undefined, value))
-    .map(printField)
+    .flatMap(({ value }) => listChangedValues(undefined, value))
+    .map(({ path, after }) => `${path.join(".")} ${selectPublicValue(path, after)}`)
     .join("\n");
+}
+
+function selectPublicValue(path: KeyPath, value: unknown): string {
+  const keys = path.at(-1) === "value" ? path.slice(0, -1) : path;
+  // A variable or a key that milvusc doesn't know may hold anything.
+  const setting = settingAt(keys);
+  const isUnknown = setting !== undefined && !isKnownSetting(setting, String(value));
+  const isSecret = isUnknown || isDerived(path) || path.slice(0, -1).some(surelyNamesSecret);
+  return isSecret ? "" : JSON.stringify(hideValue(keys.join("."), value));
 }

@@ -1,12 +1,13 @@
-/** Checks a plan against the one that was reviewed, and against what other people have applied. */
+/** Checks a plan against the one that was reviewed, and against what has been applied before. */
 
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, withFindings } from "../plan.ts";
+import { refuseFailedChange } from "./failed-change.ts";
 import { refuseStalePlan } from "./stale-plan.ts";
 import { checkUndoneWork } from "./undone-work.ts";
 
-/** Returns the plan with the findings of both checks, and puts it into the report. */
+/** Returns the plan with the findings of these checks, and puts it into the report. */
 export async function withTeamFindings(
   session: Session,
   plan: Plan,
@@ -18,7 +19,8 @@ export async function withTeamFindings(
 
   const stale = await refuseIfStale(session, plan);
   const checked = withFindings(plan, await checkUndoneWork(session, plan, isRollback));
-  report.plan = { ...checked, refusals: [...stale, ...checked.refusals] };
+  const repeated = await refuseFailedChange(session, plan);
+  report.plan = { ...checked, refusals: [...stale, ...checked.refusals, ...repeated] };
   return report.plan;
 }
 

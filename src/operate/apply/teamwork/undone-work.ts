@@ -4,11 +4,11 @@ import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { fieldsOf, isSame, type ValueChange } from "../../../base/fields.ts";
 import { listChangedValues } from "../fields.ts";
 import { listClusterFiles, readOwnCheckout } from "../flow/history.ts";
-import { readArchive } from "../flow/revisions.ts";
+import { collectSessionFiles, readArchive } from "../flow/revisions.ts";
 import type { Session } from "../flow/session.ts";
 import type { Findings } from "../installer.ts";
 import type { Plan } from "../plan.ts";
-import { collectFiles, type RevisionFiles } from "../record/archive.ts";
+import type { RevisionFiles } from "../record/archive.ts";
 import type { Revision, SavedRevision } from "../record/format.ts";
 import { describeRevision, findCommit, isShallow } from "../record/revision.ts";
 import { isManualReturn } from "../record/revisions.ts";
@@ -55,22 +55,20 @@ export async function checkUndoneWork(
   if (latest === undefined) return {};
 
   const archive = (await readArchive(session)) ?? {};
-  const listChanges = (before: RevisionFiles, after: RevisionFiles) =>
-    listChangedValues(toTree(before), toTree(after));
   const installed = archive[latest.number];
   if (installed === undefined) return checkCommitOnly(session, latest);
 
-  const planned = listChanges(installed, collectFiles(session.built, session.cluster));
+  const planned = listRevisionChanges(installed, collectSessionFiles(session));
   const conflicts = foreign.flatMap((revision) => {
     // Whoever asks for a rollback means to undo the upgrade.
     if (isRollback && revision.action === "upgrade") return [];
 
     const previous = revisions[revisions.indexOf(revision) - 1];
     const [before, after] = [previous && archive[previous.number], archive[revision.number]];
-    const theirs = before && after ? listChanges(before, after) : [];
+    const theirs = before && after ? listRevisionChanges(before, after) : [];
     return theirs.flatMap((their) =>
       planned
-        .filter(({ path }) => isSame(path, their.path) && !isDerived(path))
+        .filter(({ path }) => isSame(path, their.path))
         .map((our) => ({ revision, isReversal: reverses(our, their) })),
     );
   });
@@ -81,7 +79,10 @@ export async function checkUndoneWork(
   if (!isReversal)
     return { warnings: [notice("overwritten-revision", { revision: nameRevision(revision) })] };
 
-  const reason = `this plan would undo ${nameRevision(revision)}, which your checkout doesn't contain`;
+  const whose = isManualReturn(revision)
+    ? "which changed the cluster without changing its cluster file"
+    : "which your checkout doesn't contain";
+  const reason = `this plan would undo ${nameRevision(revision)}, ${whose}`;
   return refuseUnlessAllowed(session, reason, adviseOn(session, revision));
 }
 
@@ -155,9 +156,20 @@ function adviseOn(session: Session, revision: Revision | SavedRevision): string 
   return `To keep that change, pull or merge its commit.${ofDepth}`;
 }
 
+/** Returns the values that differ, without those that only follow from others. */
+export function listRevisionChanges(
+  before: RevisionFiles,
+  after: RevisionFiles,
+): readonly ValueChange[] {
+  const hasOverlays = before.overlaid !== undefined && after.overlaid !== undefined;
+  const [old, now] = [before, after].map((files) => toTree(files, hasOverlays));
+  return listChangedValues(old, now).filter(({ path }) => !isDerived(path));
+}
+
 /** Returns the documents by their kind and name, so that an added object doesn't shift the others. */
-function toTree({ trees }: RevisionFiles): unknown {
-  const entries = trees.flatMap(({ path, documents }) =>
+function toTree({ trees, overlaid = [] }: RevisionFiles, hasOverlays: boolean): unknown {
+  const patched = { path: "", documents: hasOverlays ? overlaid : [] };
+  const entries = [...trees, patched].flatMap(({ path, documents }) =>
     documents.map((document) => {
       const { kind, metadata } = fieldsOf(document);
       return [kind === undefined ? `${path}:` : `${kind} ${fieldsOf(metadata).name}`, document];
@@ -167,7 +179,7 @@ function toTree({ trees }: RevisionFiles): unknown {
 }
 
 /** A checksum changes with every setting, and so does the text that has them all. Each has its own path too. */
-function isDerived(path: readonly string[]): boolean {
+export function isDerived(path: readonly string[]): boolean {
   return /checksum\/|milvusc\/config$|x-user-yaml|\.yaml\.content$/.test(path.join("."));
 }
 

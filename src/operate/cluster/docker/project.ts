@@ -19,6 +19,7 @@ import { type Command, commandText, type Environment, Failure } from "../tools.t
 import { containerOf } from "./containers.ts";
 import { chooseEngine, type Engine } from "./engine.ts";
 import { type Info, isPodman } from "./info.ts";
+import { subjectOfKeeper } from "./keepers.ts";
 import {
   isStartedHere,
   type LocalDisk,
@@ -76,6 +77,8 @@ export interface Inventory {
   readonly containers: readonly EngineContainer[];
   /** All other containers. */
   readonly outsiders: readonly EngineContainer[];
+  /** The container that keeps the volumes of the stopped project, if there is one. */
+  readonly keepers: readonly Inspected[];
   readonly networks: readonly Network[];
   /** Those that a container mounts, or that the files give to a store. */
   readonly volumes: readonly Volume[];
@@ -200,7 +203,8 @@ export async function takeInventory({ engine, name, built }: Project): Promise<I
   return {
     volumes: await engine.volumes(volumeNames.filter(isUsed)),
     containers: containers.filter(({ raw }) => own.includes(raw)),
-    outsiders: containers.filter(({ raw }) => !own.includes(raw)),
+    outsiders: containers.filter(({ raw }) => !own.includes(raw) && !subjectOfKeeper(raw)),
+    keepers: all.filter((raw) => subjectOfKeeper(raw) === name),
     networks: networks.toSorted((first, second) => compareText(first.name, second.name)),
   };
 }

@@ -160,7 +160,8 @@ function routeOutcome(
   );
   if (all.length === 0) return undefined;
   const unasked = all.filter(({ outcome }) => outcome === "unasked").map(({ milvus }) => milvus);
-  if (unasked.length > 0) return unknown(`milvusc couldn't query ${name} from ${namesOf(unasked)}`);
+  if (unasked.length > 0)
+    return unknown(`it isn't known whether ${namesOf(unasked)} can reach ${name}`);
   return passed(
     `Milvus can reach ${name} at ${listed([...new Set(all.map(({ address = "" }) => address))])}`,
   );

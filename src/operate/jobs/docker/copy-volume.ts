@@ -9,6 +9,7 @@
  */
 
 import { hasRollbackMarker } from "../../apply/procedures/launch.ts";
+import { createKeeper, findKeepers, removeKeepers } from "../../cluster/docker/keepers.ts";
 import { askHelper, copyLocation, eraseLocation, fingerprintOf, isFolder } from "./locations.ts";
 import type { Site } from "./site.ts";
 
@@ -83,8 +84,11 @@ export class CopyVolume {
 
   /** DELETES the copy, but not its volume. */
   async empty(): Promise<void> {
+    const { engine } = this.#site;
     await askHelper(this.#site, deleteFiles, { to: this.name });
     this.state = undefined;
+    for (const command of removeKeepers(engine, await findKeepers(engine, this.name)))
+      await engine.tools.read(command);
   }
 
   /** A part of a copy is of no use, and may have filled the disk that the stores need. */
@@ -102,6 +106,7 @@ export class CopyVolume {
     const variables = { LISTINGS: listings, FINGERPRINT: await this.#fingerprint(stores) };
 
     await beforeCompletion();
+    await this.#keep();
     await askHelper(this.#site, markComplete, { to: this.name, variables });
     this.state = "copied";
   }
@@ -129,6 +134,11 @@ export class CopyVolume {
       const copy = { name, from: this.name, to: location };
       await copyLocation(this.#site, copy, { FROM: `/complete/${name}` });
     }
+  }
+
+  async #keep(): Promise<void> {
+    const { engine, helperImage } = this.#site;
+    await engine.tools.read(createKeeper(engine, this.name, [this.name], helperImage));
   }
 
   async #fingerprint(stores: readonly StoreData[]): Promise<string> {

@@ -36,7 +36,9 @@ export async function refuseHotfixes(
   const { host, request, state } = cluster;
   const isShown = request.launch === undefined && plan?.presence === "whole";
   // An unfinished job has changed the cluster itself, after it had passed this check.
-  const isWaived = host.variable("OVERWRITE") === "1" || state.lock?.procedure.isUnfinished;
+  // If its lock is gone too, the job itself refuses to go on.
+  const isUnfinished = state.lock?.procedure.isUnfinished || state.hasStoppedStores;
+  const isWaived = host.variable("OVERWRITE") === "1" || isUnfinished;
   if (procedure.hotfixesAgainst === undefined || plan === undefined || isShown || isWaived) return;
 
   const drift =

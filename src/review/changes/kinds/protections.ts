@@ -8,10 +8,11 @@ import { isAtLeast, lineName, lineOf, managementSwitchOf } from "../../../catalo
 import type { IrPath } from "../../../ir/origins.ts";
 import { catalogVersion } from "../../../view/cluster/cluster.ts";
 import { currentText } from "../../../view/value.ts";
-import { settingOf, type View } from "../../../view/view.ts";
+import { settingOf, type View, type Workload } from "../../../view/view.ts";
 import { isReachable } from "../access/table.ts";
 import { isSynced } from "../installers.ts";
 import { defineChange } from "../kind.ts";
+import type { ClusterView } from "../pair.ts";
 import { topic } from "../subject.ts";
 import { versionOf } from "./versions.ts";
 
@@ -21,12 +22,16 @@ const tlsKey = "common.security.tlsMode";
 /** The settings that decide which protections a cluster has. */
 export const protectionKeys = [authorizationKey, tlsKey, ...managementKeys];
 
+/** The saved state has this among Milvus' settings, because a backup on Compose has no container that shows it. */
+export const backupKey = "milvusc.backup";
+
 const managementPort = "the protection of port 9091";
 
 const protections = {
   authentication: { effect: "Clients can connect without a password.", cause: ["authorization"] },
   TLS: { effect: "Passwords and data are sent unencrypted.", cause: ["tls"] },
   "mutual TLS": { effect: "Clients can connect without a certificate.", cause: ["tls"] },
+  "its backup": { effect: "No more backups are made.", cause: ["components"] },
   [managementPort]: {
     effect: "Port 9091 accepts management requests without a password.",
     cause: ["milvusVersion"],
@@ -62,6 +67,7 @@ function listProtections({ settings }: SecuritySettings): readonly Protection[] 
   if (isTrue(settings[authorizationKey])) present.push("authentication");
   if (tlsMode > 0) present.push("TLS");
   if (tlsMode === 2) present.push("mutual TLS");
+  if (isTrue(settings[backupKey])) present.push("its backup");
   return present;
 }
 
@@ -80,12 +86,21 @@ function losesManagementKey(before: SecuritySettings, after: SecuritySettings): 
   return wasProtected && (hasIgnoredKey || isNewerSeries);
 }
 
-function readSecuritySettings(view: View): SecuritySettings {
+/** Returns whether the cluster has a `backup` statement, as its files or its saved state show. */
+export function hasBackup(view: ClusterView): boolean {
+  const isBackup = ({ component }: Workload): boolean => component === "backup";
+  return view.hasBackup ?? (view.workloads.some(isBackup) || "CronJob backup" in view.others);
+}
+
+function readSecuritySettings(view: ClusterView): SecuritySettings {
   const entries = protectionKeys.flatMap((key) => {
     const value = settingOf(view, key);
     return value === undefined ? [] : [[key, currentText(value)]];
   });
-  return { milvus: versionOf(view), settings: Object.fromEntries(entries) };
+  return {
+    milvus: versionOf(view),
+    settings: { ...Object.fromEntries(entries), [backupKey]: String(hasBackup(view)) },
+  };
 }
 
 function adviseOnManagementKey(version: string): string {
@@ -102,8 +117,8 @@ export const droppedProtection = defineChange({
   code: "dropped-protection",
   rank: "refused",
   summary:
-    "a production or GitOps cluster loses authentication, TLS or the protection of port 9091",
-  why: "Deploying an old commit by mistake would open the cluster to anyone who can reach it.",
+    "a production or GitOps cluster loses authentication, TLS, its backup or the protection of port 9091",
+  why: "Deploying an old commit by mistake would open the cluster to anyone who can reach it, or end its backups.",
   help: "If your checkout is out of date, pull the latest commit.",
   source: "milvusc explain authentication",
   example: {

@@ -1,5 +1,7 @@
 /** When `apply` may upgrade or roll back, and what it takes for a copy that it may delete. */
+
 import { expect, test } from "vitest";
+import { refuseLocked } from "../../../../src/operate/apply/locks.ts";
 import { findCopies as findVolumes } from "../../../../src/operate/apply/procedures/docker-copies.ts";
 import { findCopies as findClaims } from "../../../../src/operate/apply/procedures/kubernetes.ts";
 import {
@@ -10,7 +12,6 @@ import {
 import {
   chooseOldVersion,
   chooseRollback,
-  refuseLocked,
   refuseMoveBesideCopy,
   refuseSecondCopy,
   settledCodes,
@@ -43,7 +44,7 @@ test.each([
 });
 
 test("only the same job goes on, and only when its last run is over", () => {
-  const code = (lock) => refuseLocked("shop", cluster([], lock), ["upgrade"])?.code;
+  const code = (lock) => refuseLocked("shop", lock, lock.job === "upgrade")?.code;
   expect(code(unfinished("upgrade", "2.6.26"))).toBeUndefined();
   expect(code(unfinished("upgrade", "2.6.26", false))).toBe("locked-cluster");
   expect(code(unfinished("move", undefined))).toBe("unfinished-procedure");

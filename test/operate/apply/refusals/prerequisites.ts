@@ -188,7 +188,7 @@ export const prerequisiteExamples: readonly Example[] = [
     program: compose,
     prepare({ docker }) {
       answer(docker, /^image inspect/, () => "[]");
-      reject(docker, /^pull/, "Error response from daemon: manifest unknown");
+      reject(docker, /^pull .*etcd/, "Error response from daemon: manifest unknown");
     },
   },
   {

@@ -28,7 +28,9 @@ const fullDisk = "cp() { echo No space left on device >&2; return 1; }";
 const actions = {
   "revert the cluster file": (server, { start }) => server.edit(start.file("cluster.mvs")),
   "edit a setting": (server) =>
-    server.edit(server.file("cluster.mvs").replace("rocksmq;", "rocksmq; config { log.level debug };")),
+    server.edit(
+      server.file("cluster.mvs").replace("rocksmq;", "rocksmq; config { log.level debug };"),
+    ),
   "choose a later version": (server) => setVersion(server, "2.6.28"),
   // The data check refuses a start on missing data. This engine has none, so a copy of it decides.
   "start by hand": (server) => {
@@ -61,7 +63,9 @@ async function followAdvice(server, job, said, { last, goesBack }) {
     return last;
   }
 
-  const lines = message.split("\n").filter((line) => /`milvusc apply|again|`milvus /.test(line));
+  const lines = message
+    .split("\n")
+    .filter((line) => /`milvusc apply|apply it|again|`milvus /.test(line));
   const line = (goesBack && lines.find((text) => /instead|abandon/.test(text))) || lines[0];
   expect(line, server.log).toBeDefined();
 
@@ -69,7 +73,9 @@ async function followAdvice(server, job, said, { last, goesBack }) {
   if (/revert|was last applied/i.test(line)) server.edit(job.start.file("cluster.mvs"));
   if (version) setVersion(server, version);
   else if (/change the `milvus` line/i.test(line)) server.edit(newer);
-  return /`(milvusc apply[^`]*)`/.exec(line)?.[1] ?? last;
+  return (
+    /`(milvusc apply[^`]*)`/.exec(line)?.[1] ?? (/apply it/.test(line) ? "milvusc apply" : last)
+  );
 }
 
 test.each(Object.entries(jobs))("a killed %s", { timeout: 3_600_000 }, async (_, job) => {

@@ -24,7 +24,9 @@ test("check prints the size and the downtime, and leaves nothing", long, async (
 test("an earlier edit was built, but not applied", long, async () => {
   const team = await Team.with();
   const both = program("storage-class etcd fast", "etcd, minio { disk 20Gi }");
-  await expectRefusal(team, await team.move(both, fastEtcd));
+  const folder = await team.move(both, fastEtcd);
+  await expectRefusal(team, folder);
+  await team.fail(folder, "OVERWRITE=1 sh move.sh");
 });
 
 test(
@@ -41,6 +43,7 @@ test(
     await expectRefusal(team, later);
     team.cluster.objects.delete("persistentvolumeclaim/data-etcd-0-spare");
     await team.succeed(later, "sh move.sh");
+    team.cluster.objects.delete("persistentvolumeclaim/data-etcd-0-spare");
     expect(await expectRefusal(team, await team.move(fastEtcd, fastEtcd))).toContain("AGAIN=1");
     // As after moves of milvusc 0.19, which saved no revisions.
     for (const key of ["configmap/milvusc-record-a", "secret/milvusc-revisions-a"])
@@ -179,7 +182,17 @@ test(
     await team.succeed(folder, "sh move.sh check");
 
     const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
-    container.resources = { ...container.resources, limits: { memory: "9Gi" } };
-    expect(await expectRefusal(team, folder)).toMatch(/limits.memory.*9Gi/);
+    container.resources = {
+      ...container.resources,
+      limits: { ...container.resources.limits, memory: "9Gi" },
+    };
+    const ofContainer = {
+      'k:{"name":"standalone"}': { "f:resources": { "f:limits": { "f:memory": {} } } },
+    };
+    const fieldsV1 = { "f:spec": { "f:template": { "f:spec": { "f:containers": ofContainer } } } };
+    team.cluster.get("statefulset/standalone").metadata.managedFields = [
+      { manager: "kubectl-edit", operation: "Update", fieldsV1 },
+    ];
+    expect(await expectRefusal(team, folder)).toMatch(/limits.memory was added manually/);
   },
 );

@@ -4,7 +4,12 @@ import { fieldsOf, listOf } from "../../../../base/fields.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { healVariables } from "../../../../catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../../catalog/stores/minio-peers.ts";
-import { describeFault, isCrash, shorten } from "../../../cluster/condition.ts";
+import {
+  describeFault,
+  isCrash,
+  isPassingPullFailure,
+  shorten,
+} from "../../../cluster/condition.ts";
 import { readCrashLines } from "../../../cluster/crash-log.ts";
 import { kinds } from "../../../cluster/kubernetes/kinds.ts";
 import { minioIn, type Namespace } from "../../../cluster/kubernetes/namespace.ts";
@@ -48,6 +53,8 @@ export function findCauses(
   );
   const lacksPods = allPods.length < Number(workload.spec?.replicas ?? 1);
   const pending = unready.filter(({ status }) => status?.phase === "Pending");
+  const now = namespace.tools.environment.machine.now();
+  const warnings = explainEvents([...(lacksPods ? [workload] : []), ...pending], live, now);
 
   const reasons = [
     ...explainWorkload(namespace, workload),
@@ -55,17 +62,19 @@ export function findCauses(
     // Of two pods with the same reason, the one that counts must be kept.
     ...unready
       .flatMap((pod) =>
-        explainPod(namespace, pod, allPods, wantedImages).map((reason) =>
-          isAboutToPass(pod, reason, workload, live) ? { ...reason, replica: undefined } : reason,
-        ),
+        explainPod(namespace, pod, allPods, wantedImages).map((reason) => {
+          if (!hasCurrentTemplate(pod, workload, live)) return { ...reason, replica: undefined };
+          const isUnderWay =
+            isGettingNode(pod, reason, live) || isPullingAgain(pod, reason, live, now);
+          return isUnderWay ? { ...reason, isUnderWay } : reason;
+        }),
       )
       .sort((first, second) => Number(!first.replica) - Number(!second.replica)),
-    ...explainEvents(
-      [...(lacksPods ? [workload] : []), ...pending],
-      live,
-      namespace.tools.environment.machine.now(),
-    ),
-    ...(pods.some(isTerminating) ? [{ reason: "an old pod is stopping" }] : []),
+    ...warnings,
+    ...(warnings.length === 0 && pending.some(isBeingCreated)
+      ? [{ reason: "its pod is being created", isUnderWay: true }]
+      : []),
+    ...(pods.some(isTerminating) ? [{ reason: "an old pod is stopping", isUnderWay: true }] : []),
   ];
   return uniqueBy(reasons, ({ reason }) => reason).map((reason) => ({
     component: workload.metadata.name,
@@ -76,14 +85,34 @@ export function findCauses(
 /** The events with which Cluster Autoscaler and Karpenter say that they are adding a node for a pod. */
 export const scaleUpReasons = ["TriggeredScaleUp", "Nominated"];
 
-/** Returns whether the pod is on its way out, or a place for it is on its way. */
-function isAboutToPass(
+/** Only then does the kubelet pull an image for the first time. */
+function isBeingCreated({ status }: KubeObject): boolean {
+  const states = [status?.initContainerStatuses, status?.containerStatuses].flatMap(listOf);
+  return (
+    states.length > 0 &&
+    states.every((container) => {
+      const { waiting, terminated } = fieldsOf(fieldsOf(container).state);
+      const { reason } = fieldsOf(waiting);
+      return (
+        terminated !== undefined || reason === "ContainerCreating" || reason === "PodInitializing"
+      );
+    })
+  );
+}
+
+/** The status keeps a failure during the whole next download (kubernetes/kubernetes#19077). Only the warnings stop. */
+function isPullingAgain(
   pod: KubeObject,
   { fault }: Reason,
-  workload: KubeObject,
   live: readonly KubeObject[],
+  now: number,
 ): boolean {
-  if (!hasCurrentTemplate(pod, workload)) return true;
+  const mayPass = fault?.kind === "unpullable-image" && isPassingPullFailure(fault.detail);
+  return mayPass && explainEvents([pod], live, now, ["Failed"]).length === 0;
+}
+
+/** Returns whether a place for the pod is on its way. */
+function isGettingNode(pod: KubeObject, { fault }: Reason, live: readonly KubeObject[]): boolean {
   if (fault?.kind !== "unschedulable") return false;
 
   const makesRoom = (object: KubeObject): boolean => {
@@ -97,13 +126,28 @@ function isAboutToPass(
   return isGated || pod.status?.nominatedNodeName !== undefined || live.some(makesRoom);
 }
 
-/** A Deployment names its newest ReplicaSet only in the message of a condition. */
-function hasCurrentTemplate({ metadata }: KubeObject, workload: KubeObject): boolean {
+const revisionKey = "deployment.kubernetes.io/revision";
+
+function hasCurrentTemplate(
+  { metadata }: KubeObject,
+  workload: KubeObject,
+  live: readonly KubeObject[],
+): boolean {
   if (workload.kind === "Job") return true;
   if (!isObserved(workload)) return false;
   if (workload.kind === "StatefulSet")
     return metadata.labels?.["controller-revision-hash"] === workload.status?.updateRevision;
 
+  const owner = live.find(
+    (object) =>
+      object.kind === "ReplicaSet" && object.metadata.uid === metadata.ownerReferences?.[0]?.uid,
+  );
+  if (owner !== undefined)
+    return (
+      owner.metadata.annotations?.[revisionKey] === workload.metadata.annotations?.[revisionKey]
+    );
+
+  // Without permission to list ReplicaSets, only this message names the newest. It's stale if an old one is used again.
   const newest = /"([^"]+)"/.exec(String(conditionOf(workload, "Progressing")?.message))?.[1];
   const isOfNewest = newest === undefined || metadata.ownerReferences?.[0]?.name === newest;
   return isOfNewest && Boolean(workload.status?.updatedReplicas);
@@ -167,7 +211,8 @@ function explainPod(
     const heals = listContainers(pod).some(({ env }) =>
       env.some(({ name }) => name === healVariables.service),
     );
-    if (heals) return [{ reason: `${pod.metadata.name} ${explainHealing(pod, peers)}` }];
+    if (heals)
+      return [{ reason: `${pod.metadata.name} ${explainHealing(pod, peers)}`, isUnderWay: true }];
     return [
       { reason: container.pod?.isInit ? `running init ${name}` : "running, but not ready yet" },
     ];
@@ -186,6 +231,7 @@ function explainEvents(
   objects: readonly KubeObject[],
   live: readonly KubeObject[],
   now: number,
+  reasons = eventReasons,
 ): readonly Reason[] {
   const uids = objects.map(({ metadata }) => metadata.uid);
   const claims = objects
@@ -200,7 +246,7 @@ function explainEvents(
       const isRelated =
         kind === "PersistentVolumeClaim" ? claims.includes(name) : uids.includes(String(uid));
       const isRecent = now - Date.parse(String(lastTimestamp)) / 1000 < recentSeconds;
-      return isRelated && isRecent && eventReasons.includes(String(reason));
+      return isRelated && isRecent && reasons.includes(String(reason));
     })
     .map(({ message }) => ({ reason: shorten(String(message)) }));
 }

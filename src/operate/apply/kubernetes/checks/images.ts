@@ -3,6 +3,7 @@
 import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { fieldsOf } from "../../../../base/fields.ts";
 import { contentHash } from "../../../../base/text/hash.ts";
+import { isPassingPullFailure } from "../../../cluster/condition.ts";
 import { parseErrors } from "../../../cluster/kubernetes/dry-run.ts";
 import type { Namespace } from "../../../cluster/kubernetes/namespace.ts";
 import { conditionOf, findSame, type KubeObject } from "../../../cluster/kubernetes/objects.ts";
@@ -47,10 +48,6 @@ const schedulingSeconds = 10;
 const pullSeconds = 600;
 /** The kubelet pulls again after 10, 20, 40 and 80 seconds. */
 const retrySeconds = 180;
-const passingFailure =
-  /timeout|timed out|deadline exceeded|context canceled|connection reset|\bEOF\b|too ?many ?requests|: 50[0234] /i;
-/** Between two attempts, an older kubelet does not repeat the cause. */
-const bareBackOff = /^Back-off pulling image "[^"]+"$/;
 const size = { cpu: "100m", memory: "64Mi", "ephemeral-storage": "16Mi" };
 
 /** Returns a trial for each image that a workload newly gets, and for each group of nodes that needs it. */
@@ -234,7 +231,7 @@ export function judgeTrial(
   if (waiting === undefined || /^(?:Create|Run)Container/.test(String(waiting.reason))) return {};
   if (!lacksImage(status) || waiting.message?.includes("QPS exceeded")) return undefined;
 
-  const mayPass = [passingFailure, bareBackOff].some((form) => form.test(String(waiting.message)));
+  const mayPass = isPassingPullFailure(String(waiting.message));
   if (mayPass && failingSeconds < retrySeconds) return undefined;
 
   const reason = `couldn't pull image ${trial.image}`;

@@ -11,6 +11,7 @@ import { known } from "../../../../view/value.ts";
 import type { View } from "../../../../view/view.ts";
 import { readServedCertificate, servesTls } from "../../../cluster/inside/certificate.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "../../../cluster/inside/fetch.ts";
+import { createCaller } from "../../../cluster/inside/grpc.ts";
 import { type Result, senderFor } from "../../../cluster/inside/rest.ts";
 import {
   type Client,
@@ -25,7 +26,6 @@ import { skipped, subject } from "../../../cluster/observations/skipped-checks.t
 import { settingIn } from "../../../cluster/settings.ts";
 import { hasChannels, identityOf, isCoordinator, nameOf } from "../../../cluster/system.ts";
 import { hasYoungNode, recoverySeconds } from "../../evidence/loaded-copies.ts";
-import { createCaller } from "./grpc.ts";
 import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
 import { channelsOf, collectionCountOf, nodeCountOf, quotaStatesOf } from "./metrics.ts";
 import { type Connection, readCollections } from "./read-collections.ts";

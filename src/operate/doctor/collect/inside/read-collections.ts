@@ -1,7 +1,8 @@
 /** Reads as a client does: the load state of the collections, and one key of the loaded ones. It loads nothing. */
 
 import { fieldsOf } from "../../../../base/fields.ts";
-import { compareText } from "../../../../base/text/lists.ts";
+import { compareText, spread } from "../../../../base/text/lists.ts";
+import type { Caller } from "../../../cluster/inside/grpc.ts";
 import { errorCodes, type Request, type Result } from "../../../cluster/inside/rest.ts";
 import {
   type Client,
@@ -17,7 +18,6 @@ import {
 import type { Container, Reads } from "../../../cluster/observations/observations.ts";
 import type { ReadSession } from "../../../cluster/session.ts";
 import { identityOf } from "../../../cluster/system.ts";
-import type { Caller } from "./grpc.ts";
 import { listLoads, readCopies } from "./read-copies.ts";
 import { callInTurns, sendInTurns } from "./turns.ts";
 
@@ -222,15 +222,6 @@ function collectionsOf(dbName: string, names: readonly string[]): readonly Colle
     .filter((name) => scratchTimeOf(name) === undefined)
     .sort(compareText)
     .map((collectionName) => ({ dbName, collectionName }));
-}
-
-/** At most `count` items, at equal distances. */
-function spread<T>(items: readonly T[], count: number): readonly T[] {
-  if (items.length <= count) return items;
-  return Array.from(
-    { length: count },
-    (_, n) => items[Math.floor((n * items.length) / count)] as T,
-  );
 }
 
 /** Asks for one primary key and no other field. Older versions need a filter, and an empty result is a success too. */

@@ -1,10 +1,10 @@
 /** Asks over gRPC which collections are loaded, and whether each of their copies is whole. */
 
 import { counted } from "../../../../base/text/lists.ts";
+import type { Answer, Caller } from "../../../cluster/inside/grpc.ts";
 import { errorCodes } from "../../../cluster/inside/rest.ts";
 import { type Collection, fullName, readLimits } from "../../../cluster/inside/rest-api.ts";
 import type { Copies } from "../../../cluster/observations/observations.ts";
-import type { Answer, Caller } from "./grpc.ts";
 
 /** The numbers of the fields, from milvus-io/milvus-proto proto/milvus.proto. */
 const fields = {

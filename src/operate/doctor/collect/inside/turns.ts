@@ -1,9 +1,9 @@
 /** Asks Milvus about many collections, in turns that each fit into the time of one command. */
 
+import type { Caller } from "../../../cluster/inside/grpc.ts";
 import type { Send } from "../../../cluster/inside/rest.ts";
 import { readLimits } from "../../../cluster/inside/rest-api.ts";
 import type { ReadSession } from "../../../cluster/session.ts";
-import type { Caller } from "./grpc.ts";
 
 type Ask<Question, Answer> = (
   questions: readonly Question[],

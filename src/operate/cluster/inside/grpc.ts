@@ -3,23 +3,35 @@
  * so a shell feeds them to it. That shell reads its script from standard input, so the token is in no argument.
  */
 
-import { shellWord } from "../../../../base/text/shell.ts";
-import { insideCommands } from "../../../cluster/commands.ts";
-import type { Inside } from "../../../cluster/inside/fetch.ts";
-import type { Container } from "../../../cluster/observations/observations.ts";
-import { whyOf } from "../../../cluster/output.ts";
+import { shellWord } from "../../../base/text/shell.ts";
+import { insideCommands } from "../commands.ts";
+import type { Container } from "../observations/observations.ts";
+import { whyOf } from "../output.ts";
+import type { Inside } from "./fetch.ts";
 import { decodeMessage, encodeMessage, type Fields, type Message } from "./protobuf.ts";
 
 export interface Call {
   /** Of MilvusService, in milvus-io/milvus-proto proto/milvus.proto. */
-  readonly method: "ShowCollections" | "GetReplicas" | "GetQuerySegmentInfo";
+  readonly method:
+    | "ListDatabases"
+    | "ShowCollections"
+    | "DescribeCollection"
+    | "Search"
+    | "GetReplicas"
+    | "GetQuerySegmentInfo";
   readonly fields: Fields;
 }
 
-/** `code` is Milvus' code of the error. */
-export type Answer =
-  | { readonly message: Message }
-  | { readonly error: string; readonly code?: number; readonly isLate?: boolean };
+export interface CallError {
+  readonly error: string;
+  /** Milvus' code of the error. */
+  readonly code?: number;
+  readonly isLate?: boolean;
+  /** The shell didn't run, or Milvus rejected the login. So nothing is known about the call itself. */
+  readonly isUnasked?: boolean;
+}
+
+export type Answer = { readonly message: Message } | CallError;
 
 /** Returns one answer for each call. After a call without an answer, the others are not made. */
 export type Caller = (calls: readonly Call[], seconds: number) => Promise<readonly Answer[]>;
@@ -47,7 +59,8 @@ export function createCaller(
       if (status === "0" && index < replies.length) return parseReply(reply);
       if (status === curlTimeout)
         return { error: `no response within ${seconds} seconds`, isLate: true };
-      if (ended.status !== 0) return { error: whyOf("sh", ended), isLate: ended.status === "late" };
+      if (ended.status !== 0)
+        return { error: whyOf("sh", ended), isLate: ended.status === "late", isUnasked: true };
       return { error: "curl in the container got no gRPC response" };
     });
   };
@@ -91,7 +104,10 @@ function parseReply(reply: string): Answer {
   const end = body.length < prefixBytes ? Infinity : prefixBytes + body.readUInt32BE(1);
   const message = end <= body.length ? decodeMessage(body.subarray(prefixBytes, end)) : undefined;
   if (message === undefined)
-    return { error: /^grpc-message: (.*)/im.exec(reply)?.[1] ?? "the response wasn't gRPC" };
+    return {
+      error: /^grpc-message: (.*)/im.exec(reply)?.[1] ?? "the response wasn't gRPC",
+      isUnasked: /^grpc-status: 16\b/im.test(reply),
+    };
 
   const [status] = message.messages(1);
   const [code = 0n] = status?.numbers(statusFields.code) ?? [];

@@ -1,9 +1,11 @@
-/** Reads and writes Protocol Buffers by field number, so that the doctor needs no copy of Milvus' schema. */
+/** Reads and writes Protocol Buffers by field number, so that milvusc needs no copy of Milvus' schema. */
 
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 
 /** By the number of the field. */
-export type Fields = Readonly<Record<number, string | number>>;
+export interface Fields {
+  readonly [field: number]: string | number | Uint8Array | Fields | readonly Fields[];
+}
 
 /** Each method returns all values of a field. */
 export interface Message {
@@ -14,9 +16,14 @@ export interface Message {
 
 export function encodeMessage(fields: Fields): Uint8Array {
   const writer = new BinaryWriter();
-  for (const [field, value] of Object.entries(fields))
-    if (typeof value === "number") writer.tag(Number(field), WireType.Varint).int64(value);
-    else writer.tag(Number(field), WireType.LengthDelimited).string(value);
+  for (const [field, values] of Object.entries(fields))
+    for (const value of [values].flat()) {
+      const isNumber = typeof value === "number";
+      writer.tag(Number(field), isNumber ? WireType.Varint : WireType.LengthDelimited);
+      if (isNumber) writer.int64(value);
+      else if (typeof value === "string") writer.string(value);
+      else writer.bytes(value instanceof Uint8Array ? value : encodeMessage(value));
+    }
   return writer.finish();
 }
 
