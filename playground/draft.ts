@@ -7,8 +7,6 @@ import type { Shared } from "./link.ts";
 export interface Draft extends Shared {
   /** The visitor's earlier texts, which an example, a link or a pasted file has replaced. */
   readonly ownTexts: readonly string[];
-  /** The options of an import, by name. */
-  readonly facts?: Readonly<Record<string, string>>;
 }
 
 const key = "milvusc-playground-draft";

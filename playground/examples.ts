@@ -10,14 +10,12 @@ export interface Example {
 
 export const examples: readonly Example[] = [
   {
-    title: "One host, with a web UI",
-    text: `// Attu is a web UI: http://localhost:3000
+    title: "One host",
+    text: `// Try it: change the target on the right, or add the line "attu" for a web UI.
 cluster demo standalone <
   milvus 2.6.28
+  standalone { memory 8Gi }
   storage woodpecker, minio, etcd
-  attu
-  expose client 127.0.0.1:19530
-  expose attu 127.0.0.1:3000
 >
 `,
   },

@@ -38,7 +38,7 @@ const draft = loadDraft();
 const shared = linked ?? (decoded === "damaged" ? undefined : draft);
 for (const text of draft?.ownTexts ?? []) keepOwnText(text);
 if (draft !== undefined && draft.text !== shared?.text) keepOwnText(draft.text);
-for (const field of fields) field.value = draft?.facts?.[field.name] ?? "";
+for (const field of fields) field.value = shared?.facts?.[field.name] ?? "";
 let chosenCluster = shared?.cluster;
 damage.hidden = decoded !== "damaged";
 const view = createEditor(find("#editor"), {
@@ -98,9 +98,11 @@ async function showResults(): Promise<void> {
   hint.hidden = hint.textContent === "";
 }
 
-function hintFor([main]: readonly ShownFile[], hasErrors: boolean): string {
+function hintFor([main, another]: readonly ShownFile[], hasErrors: boolean): string {
   if (main?.copiedText)
-    return `Copy inlines the startup data check into ${main.path}, so the file works on its own.`;
+    return `Copying ${main.path} gives the whole cluster, so the file works on its own.`;
+  if (another !== undefined)
+    return "This cluster needs several files, so use Download. Copy only gives the one that is shown.";
   if (main !== undefined) return "";
   return hasErrors
     ? "Fix the errors to update the generated files."
@@ -133,21 +135,23 @@ async function showYaml(): Promise<void> {
 
 function currentContent(): Shared {
   const target = (new FormData(targets).get("target") as string | null) ?? shared?.target ?? "";
-  return { text: String(view.state.doc), target, cluster: chosenCluster };
+  const given = fields.filter(({ value }) => value !== "");
+  const facts = Object.fromEntries(given.map(({ name, value }) => [name, value]));
+  return { text: String(view.state.doc), target, cluster: chosenCluster, facts };
 }
 
 /** Follows a change by the visitor. A link in the address no longer matches the page, so it goes. */
 function change(): void {
   if (location.hash !== "") history.replaceState(null, "", location.pathname + location.search);
 
+  keepDraft();
+  void update();
+}
+
+function keepDraft(): void {
   const content = currentContent();
   showInMenu(content.text);
-  saveDraft({
-    ...content,
-    ownTexts: listOwnTexts(),
-    facts: Object.fromEntries(fields.map(({ name, value }) => [name, value])),
-  });
-  void update();
+  saveDraft({ ...content, ownTexts: listOwnTexts() });
 }
 
 function selectTarget(name: string): void {
@@ -215,8 +219,9 @@ find("#copy").onclick = async () => {
   await copyFile();
   showCopied(find("#copy"), "Copy");
 };
-find("#link").onclick = async () => {
-  const link = requestLink();
+find("#link").onclick = async ({ detail: clicks }) => {
+  // The second half of a double click must not dismiss the caution.
+  const link = clicks > 1 ? undefined : requestLink();
   if (link === undefined) return;
   await copy(link);
   showCopied(find("#link"), "Copy link");
@@ -228,7 +233,8 @@ clusters.onchange = () => {
   change();
 };
 
-showInMenu(String(view.state.doc));
+// A text from a link must also survive a visit to the manual.
+keepDraft();
 onMenuChoice(({ text, target }) => {
   clusters.selectedIndex = 0;
   chosenCluster = undefined;

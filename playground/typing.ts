@@ -10,7 +10,7 @@ import {
   snippet,
 } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
-import { bracketMatching, indentService } from "@codemirror/language";
+import { bracketMatching, indentOnInput, indentService } from "@codemirror/language";
 import { EditorState, type Extension } from "@codemirror/state";
 import { type EditorView, keymap } from "@codemirror/view";
 import { ask } from "./compiler.ts";
@@ -20,13 +20,21 @@ import { isPastedYaml } from "./text-kind.ts";
 export const extensions: Extension = [
   history(),
   bracketMatching({ brackets: "<>{}()" }),
-  indentService.of(({ state }, offset) => {
-    const { text } = state.doc.lineAt(offset);
-    const own = /^ */.exec(text)?.[0].length ?? 0;
-    return /[<{] *$/.test(text) ? own + 2 : own;
+  indentService.of((context, offset) => {
+    const { from, text } = context.lineAt(offset);
+    const above =
+      from === 0 ? "" : context.lineAt(from === context.simulatedBreak ? from : from - 1, -1).text;
+    const depth = Number(/[<{] *$/.test(above)) - Number(/^ *[>}]/.test(text));
+    return Math.max(0, above.search(/[^ ]|$/) + 2 * depth);
   }),
+  indentOnInput(),
+  // A closer that is added for a block would stay behind when somebody types their own on a later line.
   EditorState.languageData.of(() => [
-    { commentTokens: { line: "//" }, closeBrackets: { brackets: ["<", "{", "(", '"'] } },
+    {
+      commentTokens: { line: "//" },
+      closeBrackets: { brackets: ["(", '"'] },
+      indentOnInput: /^ *[>}]$/,
+    },
   ]),
   closeBrackets(),
   // Enter accepts a suggestion only after an arrow key has selected it. Otherwise it starts a new line.

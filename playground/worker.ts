@@ -42,7 +42,7 @@ async function withLateModules<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Copy takes one file, so its compose.yaml has the script of the data check inside, as on standard output. */
+/** Copy takes one text, so the main file is copied as `build` prints it, if that is the whole cluster. */
 async function listFiles(
   analysis: Analysis,
   cluster: string,
@@ -50,12 +50,10 @@ async function listFiles(
 ): Promise<readonly ShownFile[]> {
   const { files } = await filesFor(analysis, cluster, targetName);
   const [main, ...others] = files;
-  if (targetName !== "compose" || main === undefined || others.length === 0) return files;
+  if (main === undefined || others.length === 0) return files;
 
-  const [alone] = (await filesFor(analysis, cluster, targetName, "stream")).files;
-  return alone === undefined || alone.text === main.text
-    ? files
-    : [{ ...main, copiedText: alone.text }, ...others];
+  const [whole, needed] = (await filesFor(analysis, cluster, targetName, "stream")).files;
+  return whole && !needed ? [{ ...main, copiedText: whole.text }, ...others] : files;
 }
 
 const answers = {
@@ -67,7 +65,8 @@ const answers = {
     target = checkedFor;
     return ask(text, (analysis) => ({
       problems: analysis.diagnostics.map(problemOf),
-      hasSecret: hasSecret(analysis),
+      // The arguments of a statement with an error may be anything.
+      hasSecret: hasSecret(analysis) || analysis.diagnostics.some(hasQuotedText),
       clusters: clusterSummaries(analysis).map(({ cluster }) => cluster),
       words: highlights(analysis).map(({ span, meaning }) => ({ ...rangeOf(span), meaning })),
     }));
@@ -128,6 +127,11 @@ function problemOf({ severity, code, message, why, help, primary, fixes }: Diagn
     line: positionAt(primary.source, primary.start).line,
     fixes: fixes.map(({ title, edits }) => ({ title, changes: edits.map(changeOf) })),
   };
+}
+
+function hasQuotedText({ severity, primary: { source, start } }: Diagnostic): boolean {
+  const line = source.text.slice(source.text.lastIndexOf("\n", start) + 1).split("\n", 1)[0];
+  return severity === "error" && /["']/.test(line ?? "");
 }
 
 function changeOf({ span, text }: Edit) {

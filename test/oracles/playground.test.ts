@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { extname, join } from "node:path";
+import { basename, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { strFromU8, unzipSync } from "fflate";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { examples } from "../../playground/examples.ts";
@@ -84,14 +85,73 @@ withOracle("playground", findBrowser, (command) => {
     expect(await clipboard(page)).toBe(file?.text);
   }, 120_000);
 
-  test("Copy gives a compose.yaml that needs no other file", async () => {
-    const page = await open(address);
-    await page.getByText("so the file works on its own").waitFor();
-    await page.getByRole("button", { name: "Copy", exact: true }).click();
-    const source = { name: "cluster.mvs", text: examples[0].text };
-    const { files } = await build([source], { targets: ["compose"], form: "stream" });
-    expect(files).toHaveLength(1);
-    await expect.poll(() => clipboard(page)).toBe(files[0].text);
+  test.each(["compose", "k8s", "helm", "operator"])(
+    "for %s, Copy and Download give what build prints and writes",
+    { timeout: 120_000 },
+    async (target) => {
+      const { text } = examples[0];
+      const page = await open(address + (await encodeLink({ text, target })));
+      await page.getByText("so the file works on its own").waitFor();
+      await page.getByRole("button", { name: "Copy", exact: true }).click();
+      const source = { name: "cluster.mvs", text };
+      const { files } = await build([source], { targets: [target], form: "stream" });
+      expect(files).toHaveLength(1);
+      await expect.poll(() => clipboard(page)).toBe(files[0].text);
+
+      const download = page.waitForEvent("download");
+      await page.getByRole("button", { name: "Download" }).click();
+      const entries = Object.entries(unzipSync(readFileSync(await (await download).path())));
+      expect(
+        entries.map(([path, bytes]) => ({ path: basename(path), text: strFromU8(bytes) })),
+      ).toEqual(await filesOf(text, target));
+    },
+  );
+
+  test("a cluster with a backup script asks for Download", async () => {
+    const text = 'cluster a standalone < milvus 2.6.28; backup { to "./backups" } >';
+    const page = await open(address + (await encodeLink({ text, target: "compose" })));
+    expect(await page.locator("#hint").innerText()).toContain("use Download");
+  }, 120_000);
+
+  test("a cluster that is typed with its own closers comes out as typed, and indented", async () => {
+    const page = await open();
+    await page.locator(".cm-content").focus();
+    await vi.waitFor(async () => {
+      await page.keyboard.press("Control+a");
+      await page.keyboard.type("cluster a standalone <\ntarget helm {\nnamespace shop\n}\n>");
+      expect(await textOf(page)).toBe(
+        "cluster a standalone <\n  target helm {\n    namespace shop\n  }\n>",
+      );
+    }, 30_000);
+  }, 120_000);
+
+  test.each([
+    "minio:\n  secretKey: made-up\n",
+    'cluster a standalone < storage minio { credentials "admin" "made-up" } >',
+  ])("a double click copies no link to %j", { timeout: 120_000 }, async (text) => {
+    const page = await open();
+    await enter(page, text);
+    await page.evaluate("navigator.clipboard.writeText('')");
+    await page.getByRole("button", { name: "Copy link" }).dblclick();
+    await page.locator("#caution").waitFor();
+    expect(await clipboard(page)).toBe("");
+  });
+
+  test("a link keeps the options of an import, and its text survives a visit elsewhere", async () => {
+    const shared = {
+      text: "cluster:\n  enabled: false",
+      target: "helm",
+      facts: { release: "shop" },
+    };
+    const page = await open();
+    await page.goto("about:blank");
+    await page.goto(address + (await encodeLink(shared)));
+    await page.locator("#link:enabled").waitFor();
+    await page.goto("about:blank");
+    await page.goto(address);
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(shared.text);
+    await page.getByRole("button", { name: "Copy link" }).click();
+    expect(await decodeLink(new URL(await copyLink(page)).hash)).toMatchObject(shared);
   }, 120_000);
 
   test("while there are errors, the last good files stay, and the keyboard fixes them", async () => {
@@ -141,7 +201,7 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
     const page = await open();
     await page.getByLabel("Example").selectOption({ index: 0 });
     await page.getByText("Kubernetes", { exact: true }).click();
-    await page.getByLabel("File", { exact: true }).selectOption("service-attu.yaml");
+    await page.getByLabel("File", { exact: true }).selectOption("service-etcd.yaml");
     const other = await open(await copyLink(page));
     const files = await filesOf(examples[0].text, "k8s");
     const shown = await other.getByLabel("File", { exact: true }).locator("option").allInnerTexts();

@@ -49,7 +49,8 @@ export default defineConfig({
         miniSearch: {
           _splitIntoSections: searchSections,
           options: { tokenize: splitIntoTerms },
-          searchOptions: { boostDocument: weighResult },
+          // As prefixes, words such as "a" and "to" would match nearly every section.
+          searchOptions: { boostDocument: weighResult, prefix: (term) => term.length > 2 },
         },
       },
     },
