@@ -338,6 +338,11 @@ export function explained({ code, message, at }: YamlProblem): Diagnostic {
 
 function adviseIndent(problem: string): string | undefined {
   if (/^tabs /.test(problem)) return "Indent this line with spaces.";
+  if (/^nested mappings/.test(problem))
+    return (
+      "If the next line is a key of the same block, indent it exactly as far as this one. If this value " +
+      "contains a colon, put it in quotes."
+    );
   return /same column/.test(problem)
     ? "Indent this line exactly as far as the other keys of its block."
     : undefined;

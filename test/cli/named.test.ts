@@ -37,14 +37,16 @@ test.each(["storage pulsar(3)", "storage kafka(3); proxy { after mixcoord }"])(
   },
 );
 
-test("--out with the name of a file warns when it makes the folder, and its command prints the file", async () => {
-  const words = ["build", "--target", "compose", "--out", "compose.dev.yml"];
-  const first = await milvusc(words, { files: filesOf("") });
-  const [, command] = /warning: --out .*`milvusc (.*) > compose.dev.yml`/.exec(first.errors);
-  expect(first.files).toHaveProperty(["compose.dev.yml/compose.yaml"]);
+test("--out with the name of a file is refused, unless that folder exists, and its command prints the file", async () => {
+  const words = (out) => ["build", "--target", "compose", "--out", out];
+  const refused = await milvusc(words("compose.dev.yml"), { files: filesOf("") });
+  const [, command] = /`milvusc (.*) > compose.dev.yml`/.exec(refused.errors);
+  expect([refused.exit, refused.files]).toEqual([2, filesOf("")]);
   expect((await milvusc(command.split(" "), { files: filesOf("") })).output).toContain(
     "\nservices:",
   );
 
-  expect((await milvusc(words, { files: first.files })).errors).not.toContain("warning: --out");
+  const { files } = await milvusc(words("compose.dev.yml/"), { files: filesOf("") });
+  expect(files).toHaveProperty(["compose.dev.yml/compose.yaml"]);
+  expect((await milvusc(words("compose.dev.yml"), { files })).exit).toBe(0);
 });

@@ -11,7 +11,7 @@ import { checkPasswordFiles, type OutputFolder } from "../../review/guard/passwo
 import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
-import { type Call, exitCodeOf, exitCodes, isInHook } from "../command.ts";
+import { type Call, exitCodeOf, exitCodes, isInHook, UsageError } from "../command.ts";
 import { report, selectClusters } from "../compiler.ts";
 import { type CompiledBuild, compileBuild, isBuildable } from "./compile.ts";
 import { ignoreDataFolders, ignorePortFile } from "./data-folders.ts";
@@ -23,12 +23,6 @@ const notice = defineNotices({
   "left-out-file": {
     effect: "none",
     text: message`skipped ${"name"} because it has errors. Run \`milvusc check\` to see them`,
-  },
-  "folder-named-like-file": {
-    effect: "none",
-    text: message`--out creates a folder, so ${"out"} is a folder, not a file. If you wanted a single file, delete
-      that folder before you start the cluster, and run \`${"command"}\`. milvusc only compares with the
-      previous build when it writes to a folder.`,
   },
 });
 
@@ -96,8 +90,9 @@ export async function planCompiled(
     printErrors(host, []);
     return undefined;
   }
+  refuseFileName(call);
   const ofFaulty = (request.faulty ?? []).map(warnOfFaulty);
-  const warnings = [...warnOfFileName(call), ...ofFaulty, ...plan.warnings];
+  const warnings = [...ofFaulty, ...plan.warnings];
   return { request, plan: { ...plan, warnings }, diagnostics: [...diagnostics, ...ofPasswords] };
 }
 
@@ -105,15 +100,18 @@ function warnOfFaulty(name: string): Notice {
   return notice("left-out-file", { name });
 }
 
-/** `--out compose.dev.yml` reads like a file. It stays a folder, because clusters run from such folders. */
-function warnOfFileName({ host, operands, value, values }: Call): readonly Notice[] {
+/** `--out compose.dev.yml` reads like a file. An existing folder is accepted, because a cluster may run from it. */
+function refuseFileName({ host, operands, value, values }: Call): void {
   const out = value("out");
-  if (out === undefined || !/\.(?:ya?ml|json)$/i.test(out)) return [];
-  if (host.kindFollowingLinks(out) !== "nothing") return [];
+  if (out === undefined || !/\.(?:ya?ml|json)$/i.test(out)) return;
+  if (host.kindFollowingLinks(out) !== "nothing") return;
 
   const flags = ["target", "cluster", "as", "root"].map((name) => [name, values(name)]);
   const command = `${buildCommand(operands, Object.fromEntries(flags))} > ${shellWord(out)}`;
-  return [notice("folder-named-like-file", { out, command })];
+  throw new UsageError(
+    `--out takes a folder, but ${out} looks like a file`,
+    `For a single file, run \`${command}\`. For a folder with that name, end it with a slash.`,
+  );
 }
 
 /** Staged files are not yet beside their passwords. The script that stages them verifies those. */

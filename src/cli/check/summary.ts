@@ -28,7 +28,10 @@ export function summaryOf(
   const questions = new Set(
     diagnostics.flatMap(({ code, severity }) => (severity === "note" && openQuestions[code]) || []),
   );
-  const found = summaryText(diagnostics) || (checked.length > 0 && "no problems");
+  const found =
+    summaryText(diagnostics) ||
+    (checked.length > 0 &&
+      (lacksCluster && deployments === 0 ? "nothing to check" : "no problems"));
   return [
     [`checked ${checked.join(" and ") || "nothing"}`, found].filter(Boolean).join(": "),
     leftOut.length > 0 && `skipped ${listed(leftOut)} because of --cluster`,

@@ -128,7 +128,7 @@ export async function compareWithOutput(request: OutputRequest): Promise<Outcome
 
 function missingNew(hint: string): UsageError {
   return new UsageError(
-    "missing NEW",
+    "there is nothing to compare with",
     `${hint}Use \`milvusc diff OLD NEW\` or \`milvusc diff FILE --against REF\`.`,
   );
 }

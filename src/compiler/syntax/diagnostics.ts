@@ -156,11 +156,22 @@ export const syntaxCodes = defineCodes({
       "comments.",
     messages: {
       characters: message`use "${"ascii"}", not the full-width "${"found"}"`,
+      times: message`use the letter "x", not the multiplication sign "${"found"}"`,
       space: message`use an ASCII space, not the full-width space U+3000`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; storage etcd，minio >",
       right: "cluster a standalone < milvus 2.6.27; storage etcd, minio >",
+    },
+  },
+  "escaped-html": {
+    severity: "error",
+    summary: "the file has HTML entities, such as `&lt;`, in place of its punctuation",
+    background: "That happens to text that is copied from the source of a web page or an e-mail.",
+    messages: { entity: message`this file has "${"found"}" in place of "${"meant"}", as in HTML` },
+    examples: {
+      wrong: "cluster a standalone &lt; milvus 2.6.27 &gt;",
+      right: "cluster a standalone < milvus 2.6.27 >",
     },
   },
   "wrapped-statement": {

@@ -90,7 +90,7 @@ function reportCharacters({ source, report }: Reporter, meant: string): void {
     const title = /\w/.test(ascii)
       ? "replace it with ASCII characters"
       : `replace \`${found}\` with \`${ascii}\``;
-    report("full-width-character", "characters", {
+    report("full-width-character", found === "×" ? "times" : "characters", {
       at: span,
       params: { found, ascii },
       fixes: [safeFix(title, { span, text: gap + ascii })],

@@ -20,6 +20,8 @@ export interface Tokens {
   readonly hasOpenComment: boolean;
 }
 
+const entities = { lt: "<", gt: ">", quot: '"', amp: "&" };
+
 const nothing: Tokens = { significant: [], comments: [], hasOpenComment: false };
 
 /**
@@ -51,7 +53,7 @@ function lexerFor({ text }: SourceFile): Lexer {
   return largeFileLexer;
 }
 
-/** Tokenizes a file. If the file is too large, returns one error and no tokens. */
+/** Tokenizes a file. If the file is too large or is escaped as HTML, returns one error and no tokens. */
 export function lex(source: SourceFile): Result<Tokens> {
   const diagnostics: Diagnostic[] = [];
   const report = createReport(syntaxCodes, (diagnostic) => diagnostics.push(diagnostic));
@@ -68,6 +70,21 @@ export function lex(source: SourceFile): Result<Tokens> {
   const tokenCount = tokens.length + comments.length + mistakenComments.length;
   if (tokenCount > tokenLimit) {
     report("file-too-large", "tokens", { at: start, params: { count: tokenCount } });
+    return { value: nothing, diagnostics };
+  }
+  const escaped = tokens.find(({ startOffset }) => source.text.startsWith("&lt;", startOffset));
+  if (escaped !== undefined) {
+    const edits = [...source.text.matchAll(/&(lt|gt|quot|amp);/g)].map(
+      ({ 0: found, 1: name, index }) => ({
+        span: spanOf(source, index, index + found.length),
+        text: entities[name as keyof typeof entities],
+      }),
+    );
+    report("escaped-html", "entity", {
+      at: spanOf(source, escaped.startOffset, escaped.startOffset + "&lt;".length),
+      params: { found: "&lt;", meant: "<" },
+      fixes: [{ title: "replace all entities", safe: false, edits }],
+    });
     return { value: nothing, diagnostics };
   }
   let hasOpenComment = false;

@@ -146,7 +146,9 @@ test("before the first build, all is new", async () => {
 
 test("without `out`, a plain diff says what it needs", async () => {
   write("cluster.mvs", read("cluster.mvs").replace(/out "[^"]*";?/g, ""));
-  expect(await milvusc("diff")).toMatch(/^2 milvusc: missing NEW\n.*add `out "DIR"`/);
+  expect(await milvusc("diff")).toMatch(
+    /^2 milvusc: there is nothing to compare with\n.*add `out "DIR"`/,
+  );
 });
 
 test.each([[[]], [["cluster.mvs"]]])(

@@ -48,6 +48,12 @@ export const missingStoreChoice = defineRule({
         at,
         params: { store },
         ...advising`Add ${toWrite(`storage ${replicatedQueueFor(targets)}`)}.`,
+        // So few replicas can't spare one, so the count itself is the likely mistake.
+        ...(logStore.members < 4 && {
+          help:
+            `For a new cluster, use \`${logStore.product}\` with one replica, or four or more. For several, ` +
+            `also add \`storage ${replicatedQueueFor(targets)}\`.`,
+        }),
         dataWarning: atRisk(
           "keep Woodpecker instead, because another queue wouldn't have its newest rows. To do that, run " +
             "`milvusc build --fix` over the existing output.",
