@@ -1,4 +1,4 @@
-/** The statements that protect the client port: `authorization` and `tls`. */
+/** The statements that protect the client port: `authorization`, `user` and `tls`. */
 import { changeFiles, newValue, restartMilvus, secret } from "./component-settings.ts";
 import { entry } from "./entry.ts";
 
@@ -39,6 +39,41 @@ export const authorization = entry("whether clients must authenticate to Milvus"
     ),
   },
 });
+
+export const user = entry(
+  "a login for an application, which `milvusc apply` creates in Milvus",
+  "NAME:user-name off | NAME:user-name",
+  {
+    default: "only `root`",
+    details: [
+      "It needs `authorization on`, and Milvus 2.4.19, 2.5.1 or later. `apply` creates the databases that " +
+        "are missing, and never drops one. Use `off` to remove a user that a cluster inherits.",
+    ],
+    example:
+      "authorization on { root generated secret milvus-root }; " +
+      "user shop { password generated secret shop-login; write shop; read catalog }",
+    keyBy: ["name"],
+    child: "merges",
+    settings: {
+      password: entry(
+        "the user's password. KEY defaults to `password`. With `generated`, `apply` creates it for you",
+        `${secret} KEY:secret-key | ${secret} | generated ${secret} | env VARIABLE:variable`,
+        {
+          holds: "password",
+          change: [newValue, "Run `milvusc apply`. The old password stops working immediately."],
+        },
+      ),
+      write: entry(
+        "databases in which the user can create, fill, load, search and drop collections",
+        "DATABASES:database…",
+        { list: "values" },
+      ),
+      read: entry("databases in which the user can search and query", "DATABASES:database…", {
+        list: "values",
+      }),
+    },
+  },
+);
 
 export const tls = entry(
   "TLS for client connections, with only a server certificate or with client certificates too. The REST API " +

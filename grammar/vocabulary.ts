@@ -4,7 +4,7 @@
  */
 
 import { targetBlocks } from "./blocks.ts";
-import { authorization, tls } from "./client-security.ts";
+import { authorization, tls, user } from "./client-security.ts";
 import {
   after,
   alias,
@@ -323,6 +323,7 @@ export const statements = {
     },
   ),
   authorization,
+  user,
   tls,
   registry: entry(
     "pull the default images from your own registry. With UPSTREAM, this only applies to images from that registry",

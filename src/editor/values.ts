@@ -21,6 +21,7 @@ import {
 import { formatBytes, formatCpu, formatDuration } from "../ir/quantity.ts";
 import { listAfter, workloadsOf } from "../ir/queries.ts";
 import type { Component, Deployment, Template, TemplatePart, Workload } from "../ir/schema.ts";
+import { describeAccess } from "../ir/users.ts";
 
 export interface NamedValue {
   /** Without the cluster: `querynode.memory`. */
@@ -96,6 +97,9 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     }),
     ["authorization", ["authorization"], authorization ? "on" : "off"],
     ["authorization.management", guard ? ["configuration", guard.key] : [], guard && "closed"],
+    ...(deployment.users ?? []).map(
+      (user): Row => [`user.${user.name}`, ["users", user.name], describeAccess(user)],
+    ),
     ["tls", ["tls"], tls],
     ...standbyValues(deployment),
     ["data-check", ["dataCheck"], deployment.dataCheck],

@@ -53,6 +53,7 @@ export type IrPath =
         | "workload",
       key: string,
     ]
+  | readonly [section: "users", name: string, setting?: "password"]
   | readonly [section: "workloads", name: string, setting?: string]
   | readonly [section: "targets", name: string, ...settings: string[]];
 

@@ -121,6 +121,14 @@ export const Secret = z.strictObject({
   isGiven: z.optional(z.literal(true)),
 });
 
+/** A login that `apply` creates in Milvus, with the databases that it may use. */
+export const User = z.strictObject({
+  name: Name,
+  password: Template,
+  write: z.array(Name),
+  read: z.array(Name),
+});
+
 export const Configuration = z.strictObject({
   /** The path of the settings file in the container. If undefined, the settings become environment variables. */
   file: z.optional(Name),
@@ -289,6 +297,7 @@ export const Deployment = z.strictObject({
   authorization: z.boolean(),
   /** The initial password of the user `root`. Some versions of Milvus do not read it. */
   rootPassword: z.optional(Template),
+  users: z.optional(z.array(User)),
   tls: z.enum(["off", "server", "mutual"]),
   configuration: Configuration,
   /** Only if written. Without it, Compose and Kubernetes manifests have the data check. */
@@ -329,6 +338,7 @@ export type Connection = z.infer<typeof Connection>;
 export type StartDependency = z.infer<typeof StartDependency>;
 export type Network = z.infer<typeof Network>;
 export type Publication = z.infer<typeof Publication>;
+export type User = z.infer<typeof User>;
 export type Secret = z.infer<typeof Secret>;
 export type Configuration = z.infer<typeof Configuration>;
 export type MetricRule = z.infer<typeof MetricRule>;

@@ -205,6 +205,7 @@ type UserPart = Extract<TemplatePart, { kind: "secret" | "environment" }>;
 function userParts(deployment: Deployment): readonly UserPart[] {
   return [
     ...[...deployment.components, ...deployment.jobs].flatMap(templateParts),
+    ...(deployment.users ?? []).flatMap(({ password }) => partsOf(password)),
     projectOf(deployment),
     ...nameSettingsOf(deployment).map(({ name }) => name),
     ...deployment.publications.map(hostPortOf),
@@ -237,6 +238,9 @@ function purposeOf(
   });
   const uses: readonly (readonly [boolean, string])[] = [
     [isIn(deployment.rootPassword), "the Milvus root password, at most 72 characters"],
+    ...(deployment.users ?? []).map(
+      ({ name, password }) => [isIn(password), `the password of Milvus user ${name}`] as const,
+    ),
     ...logins,
     [isIt(projectOf(deployment)), "the name of the Compose project"],
     ...nameSettingsOf(deployment).map(

@@ -14,6 +14,7 @@ import { dataSentence } from "../../src/ir/data-line.ts";
 import type { Resolved } from "../../src/ir/origins.ts";
 import { deployedBy } from "../../src/ir/queries.ts";
 import { sizeLine, sizeOf } from "../../src/ir/size.ts";
+import { userLines } from "../../src/ir/users.ts";
 import { defaultPasswordLines } from "./header.ts";
 import { accessLine } from "./reach/lines.ts";
 import { yamlHash } from "./stamp.ts";
@@ -88,6 +89,7 @@ function mainHeader(own: readonly string[], resolved: Resolved, target: Target):
   return [
     `Size:   ${describeSize(resolved, target)}`,
     accessLine(target.reach(resolved), deployment),
+    ...userLines(deployment),
     ...defaultPasswordLines(deployment),
     ...own.filter((line) => !isForMilvusc(line)),
     `${dataTitle}${dataSentence(deployment)}`,

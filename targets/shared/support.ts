@@ -85,7 +85,7 @@ interface EnvironmentUse {
 
 /** Finds the first use of each `env NAME` variable in the program, ignoring uses that fail `isWanted`. */
 export function environmentUses(
-  { components, jobs, targets }: Deployment,
+  { components, jobs, users = [], targets }: Deployment,
   target: string,
   { origins }: Resolved,
   isWanted: (use: EnvironmentUse) => boolean = () => true,
@@ -105,6 +105,9 @@ export function environmentUses(
       ...usesIn(templateParts(component), ["components", component.name]),
     ]),
     ...jobs.flatMap((job) => usesIn(templateParts(job), ["components", job.component])),
+    ...users.flatMap(({ name, password }) =>
+      usesIn(partsOf(password), ["users", name, "password"]),
+    ),
     ...(targets[target] ?? []).flatMap(({ name, arguments: given }) =>
       Object.values(given).flatMap((value) =>
         typeof value === "object" && !Array.isArray(value)

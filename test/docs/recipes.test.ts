@@ -136,7 +136,6 @@ const expectations = {
 const needCluster = [
   "Change a Secret",
   "Connect with TLS",
-  "Give an application its own user",
   "Renew a certificate",
   "Stop a cluster",
   "Empty a full queue",

@@ -23,6 +23,7 @@ import {
   monitor,
   registry,
   tls,
+  usersFor,
   workload,
 } from "./statements.ts";
 import { type Company, expose, networks, publishedGroups, targetBlocks } from "./surroundings.ts";
@@ -267,7 +268,7 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       ...choice.allow(company),
       ...(backups.length > 0 ? withScheduler(targets) : targets),
     ];
-    return { name, mode: head.mode, entries };
+    return { name, mode: head.mode, entries: [...entries, ...usersFor(entries, head)] };
   });
 }
 

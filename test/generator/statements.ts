@@ -34,6 +34,16 @@ export const authorization: Choice<Head> = fc
     return [withBlock("authorization", ["on"], [root, ...management])];
   });
 
+/** Returns a user for a cluster whose other statements allow one. */
+export function usersFor(entries: readonly Entry[], { name, milvusVersion }: Head): Entry[] {
+  const text = JSON.stringify(entries);
+  const hasRoot = text.includes(`${name}-root`) && isAtLeast(milvusVersion, "2.5.1");
+  if (!hasRoot || /"(?:mutual|gitops|parent)"/.test(text)) return [];
+
+  const password = entry("password", "secret", quoted(`${name}-shop`));
+  return [withBlock("user", ["shop"], [password, entry("write", "shop"), entry("read", "ads")])];
+}
+
 export const tls: Choice<Head> = fc
   .constantFrom("server", "mutual", "off")
   .map((form) => ({ name }: Head) => {

@@ -40,6 +40,7 @@ const turns: readonly Turn[] = [
       "monitor",
       "backup",
       "authorization",
+      "user",
       "registry",
       "allow",
     ],

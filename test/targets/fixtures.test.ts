@@ -45,6 +45,7 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "seaweedfs/shop",
     "standby/spare",
     "start-order/ordered",
+    "users/shop",
     "woodpecker-service/logs",
   ],
   k8s: [
@@ -63,6 +64,7 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "resource-groups/shop",
     "seaweedfs/shop",
     "standby/spare",
+    "users/shop",
     "woodpecker-service/logs",
   ],
   helm: [

@@ -54,14 +54,12 @@ export const featureTerms: readonly Term[] = [
     words: "| rbac",
     in: "cluster",
     write: "authorization on > root generated secret milvus-root",
-    note: "Create other users and their roles with a Milvus client. See `milvusc explain passwords`.",
+    note: "Declare each application's login with `user`. See `milvusc explain users`.",
   },
   {
     words: "| users roles rbac grant",
     in: "authorization",
-    note:
-      "Remove this setting. A cluster file can only set the root password. Create other users with a Milvus " +
-      "client. See `milvusc explain passwords`.",
+    note: "Remove this setting, and declare each login with a `user` statement. See `milvusc explain users`.",
   },
   {
     words: "| databases collections schema partitions",

@@ -5,6 +5,7 @@ import { textOfSpan } from "../../base/text/source.ts";
 import { type Attempt, lookUp } from "../../compiler/bind/scope.ts";
 import { adviceFor } from "../dictionary/advice.ts";
 import { answerTo, termsFor } from "../dictionary/index.ts";
+import { userIdNote } from "../dictionary/topics/access.ts";
 import { withBlockKept } from "./whole-help.ts";
 
 export function withLastHelp(
@@ -19,6 +20,10 @@ export function withLastHelp(
   const [, from, to] = /^x(\d+)\.\.([1-9]\d*)$/.exec(word) ?? [];
   if (error.code === "invalid-value" && Number(from) > Number(to))
     return { ...error, help: `Put the smaller number first: \`x${to}..${from}\`.` };
+
+  // This is Compose's `user`, such as `1000:1000`.
+  if (written.name.text === "user" && /^"?(?:\d|\$|root:)/.test(word))
+    return { ...error, help: userIdNote };
 
   const isForeignWord =
     word !== written.name.text && termsFor(word).some((term) => term.write && !term.in);

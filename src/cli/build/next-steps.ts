@@ -11,6 +11,7 @@ import { type GitOpsTool, gitOpsOf } from "../../ir/gitops.ts";
 import type { Resolved } from "../../ir/origins.ts";
 import { isKubernetes, isMilvus } from "../../ir/queries.ts";
 import { formatCores, sizeOf, spellOutSize } from "../../ir/size.ts";
+import { userLines } from "../../ir/users.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { stepsOfApply } from "../../review/changes/guards.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
@@ -26,6 +27,8 @@ import { findInstallerNear } from "./installers.ts";
 
 /** With more new clusters, only what is missing is named. The header of each file says how to start it. */
 const mostClusters = 3;
+
+const usersStep = "Users:    only `milvusc apply` creates and changes them.";
 
 export async function nextSteps(
   call: Call,
@@ -54,7 +57,7 @@ export async function nextSteps(
     const includedBy = verdict?.includers.get(`${cluster} ${target}`);
     const envFiles = readEnvFiles(main, includedBy, (path) => contentOf(host, path));
     const variables = joinEnvFiles(envFiles)?.text;
-    const steps = emitter?.nextSteps?.(resolved, {
+    const ofTarget = emitter?.nextSteps?.(resolved, {
       folder,
       isFirst,
       applyCommand: canApply ? printApply(call, output, all) : undefined,
@@ -74,7 +77,11 @@ export async function nextSteps(
       isTracked: (path) => exposureOf(host, path) === "tracked",
     });
     if (isFirst && emitter) lines.push(...sizeLines(resolved, emitter));
-    if (steps === undefined || steps.length === 0) continue;
+    const hasNewUsers = userLines(resolved.deployment).some(
+      (line) => !states[0]?.before?.includes(line),
+    );
+    const steps = (ofTarget ?? []).concat(hasNewUsers ? usersStep : []);
+    if (steps.length === 0) continue;
     const ofCluster = all.some((one) => one.resolved !== resolved)
       ? `, for cluster ${cluster}`
       : "";

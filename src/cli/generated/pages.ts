@@ -80,6 +80,7 @@ import tls_md from "../../../docs/configure/tls.md?raw";
 import troubleshooting_md from "../../../docs/troubleshoot/troubleshooting.md?raw";
 import tutorial_md from "../../../docs/start/tutorial.md?raw";
 import upgrades_md from "../../../docs/operate/upgrades.md?raw";
+import users_md from "../../../docs/configure/users.md?raw";
 import verification_md from "../../../docs/reference/verification.md?raw";
 import yaml_formats_md from "../../../docs/existing/yaml-formats.md?raw";
 
@@ -168,6 +169,7 @@ export const pages: Readonly<Record<string, string>> = {
   "troubleshooting": troubleshooting_md,
   "tutorial": tutorial_md,
   "upgrades": upgrades_md,
+  "users": users_md,
   "verification": verification_md,
   "yaml-formats": yaml_formats_md,
 };

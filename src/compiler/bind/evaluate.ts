@@ -31,6 +31,13 @@ const integer = (least: number, most: number): Reader => ({
   },
 });
 
+/** A database or a role can't have a hyphen. Clients would have to use the corrected name, so it's only offered. */
+const milvusName = (pattern: RegExp): Reader => ({
+  ...matching(pattern),
+  meant: (text) => text.replace(/[-.]/g, "_"),
+  isAmbiguous: () => true,
+});
+
 /** RFC 1123 label, which Kubernetes requires for most names. */
 const label = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
 /** RFC 1123 subdomain. */
@@ -86,6 +93,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
     // `500-800m`
     isAmbiguous: (text) => /^\d{3,}-.*m$/.test(text),
   },
+  database: milvusName(/^[A-Za-z_]\w{0,254}$/),
   duration: {
     read: (text) => positive(parseDuration(text)),
     meant: (text) => (/^\d+$/.test(text) ? `${text}s` : undefined),
@@ -182,6 +190,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   target: matching(label),
   "optional-text": { read: (text) => (hasControl(text) ? undefined : text) },
   text: anyText,
+  "user-name": milvusName(/^[A-Za-z]\w{0,31}$/),
   "value-key": { read: (text) => keyPath(text) && text },
   url: {
     read: (text) => (/^https?:\/\/[^\s"\\]+$/.test(text) && URL.canParse(text) ? text : undefined),

@@ -69,6 +69,7 @@ import {
 import { standbyPrefix, withStandby, wordsOfRole } from "./standby.ts";
 import { withStopTimeout } from "./stop-timeout.ts";
 import { withSyncedFolders, withSyncSwitches } from "./sync.ts";
+import { usersOf } from "./users.ts";
 
 export interface DeployPlan {
   /** Codes that `allow` may name. */
@@ -145,6 +146,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     readAfter(context, group, statement?.settings, { components, dependencies }),
   );
   for (const name of ["host", "tls"] as const) record.written([name], body.get(name)?.words);
+  const users = usersOf(context);
   record.writtenOr(
     ["authorization"],
     body.get("authorization")?.words ?? body.invalid?.get("authorization"),
@@ -188,6 +190,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     secrets: [...secrets.values()].sort((a, b) => compareText(a.name, b.name)),
     authorization: clusterContext.authorization,
     rootPassword: clusterContext.rootPassword,
+    ...(users && { users }),
     tls: clusterContext.tls,
     configuration,
     dataCheck: dataCheck && (hasWord(dataCheck, "off") ? "off" : "on"),

@@ -213,16 +213,21 @@ export function rootPassword(context: DeployContext): Template | undefined {
   const stated = root ?? entriesOf(context.cluster.body, "allow").find(meansUnmanagedRoot);
   context.record.writtenOr(["authorization", "root"], stated?.words ?? attempt, source);
   if (root === undefined || meansUnmanagedRoot(root)) return undefined;
-  if (!hasWord(root, "secret")) return valueText(root);
-  const name = textArgument(root, "secret") ?? "";
-  const hint = "the Milvus root password, at most 72 characters";
-  const key = textArgument(root, "key") ?? "password";
+  return passwordIn(context, root, "Milvus root password");
+}
+
+/** Reads a password of a Milvus user, and registers its Secret. */
+export function passwordIn(context: DeployContext, setting: Bound, purpose: string): Template {
+  if (!hasWord(setting, "secret")) return valueText(setting);
+  const name = textArgument(setting, "secret") ?? "";
+  const hint = `the ${purpose}, at most 72 characters`;
+  const key = textArgument(setting, "key") ?? "password";
   addSecret(
     context,
     name,
-    "Milvus root password",
-    [{ key, file: false, hint, ...markGenerated(root) }],
-    root,
+    purpose,
+    [{ key, file: false, hint, ...markGenerated(setting) }],
+    setting,
   );
   return secretKey(name, key);
 }

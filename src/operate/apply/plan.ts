@@ -88,7 +88,8 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   // Where no workload exists, only an object that cannot change is in the way.
   const hasWorkloads = (presence !== "none" && !overruled) || installed.hasOrphanedPods;
   const ofObjects = (compared?.changes ?? []).filter(
-    ({ code }) => hasWorkloads || code === "immutable-field",
+    // Only Milvus itself can tell which users it has.
+    ({ code }) => (hasWorkloads || code === "immutable-field") && code !== "changed-user",
   );
   const ofHistory = history
     ? compareWithHistory(snapshot, history, wanted, platform, presence)

@@ -10,8 +10,14 @@ import { type Divergence, divergenceOf } from "../cluster/settings.ts";
 import type { System } from "../cluster/system.ts";
 import { platform } from "../platforms/compose/platform.ts";
 
-/** Unread values are listed as not looked at, and `unset-variable` reports what is required. */
-const notDrift = ["unknown-data", "missing-secret", "variable-place", "reduced-resources"];
+/** Unread values count as not looked at, `unset-variable` reports what is required, and containers show no user. */
+const notDrift = [
+  "changed-user",
+  "unknown-data",
+  "missing-secret",
+  "variable-place",
+  "reduced-resources",
+];
 
 /** What applying the files would do to the containers. */
 export const changesOf = once(({ running, file, files, members }: System): readonly Change[] => {

@@ -108,6 +108,7 @@ export const codesByImpact: Readonly<Record<Impact, readonly string[]>> = {
     "missing-autostart",
     "missing-linger",
     "public-root-password",
+    "undeclared-grant",
     "unenforced-policies",
     "unsynced-folder",
     // Unless the other nodes could not take the data of one.

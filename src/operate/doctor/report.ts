@@ -99,7 +99,7 @@ function clientAddress({ address, hasTls }: Diagnosis): string | undefined {
 }
 
 /** Returns the verdict on a cluster without errors, with a line for each finding and one for what is unknown. */
-export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string {
+export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle, caveat?: string): string {
   const { diagnostics, checks, notLookedAt } = diagnosis;
   const address = clientAddress(diagnosis);
   const plain = (text: string): string => printable(text, style.ascii);
@@ -116,7 +116,7 @@ export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string 
     ...unseenLoads.map(({ what }) => `Not checked: ${what}`),
     ...(diagnosis.access ?? []),
     `${where}Run \`milvusc doctor\` to see every check and scan all the logs.`,
-    paint(style, "strong", plain(describeVerdict(diagnosis))),
+    paint(style, "strong", plain(describeVerdict(diagnosis, caveat))),
   ];
   return `\n${lines.join("\n")}\n`;
 }

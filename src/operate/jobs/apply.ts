@@ -35,6 +35,7 @@ import { explainRefusals } from "../apply/record/texts.ts";
 import { renderPlan } from "../apply/render.ts";
 import type { Outcome } from "../apply/report.ts";
 import { printPasswordCommand } from "../apply/secrets/generation.ts";
+import { secretKeyOf } from "../apply/secrets/store.ts";
 import { printStep } from "../apply/steps/print.ts";
 import { refuseIfStale, withTeamFindings } from "../apply/teamwork/check.ts";
 import { settledCodes, settlePlan } from "./planning/decisions.ts";
@@ -200,7 +201,7 @@ async function changeCluster(
     isCrashing: () => createRun(session).isCrashing(),
     onSuccess(_session, diagnosis) {
       if (access !== undefined) output.print(`\n${access(diagnosis)}\n`);
-      if (isNewLogin(shown)) printPasswordCommand(session);
+      if (isNewLogin(session, shown)) printPasswordCommand(session);
     },
   });
   const { breakdown } = conclusion;
@@ -215,11 +216,15 @@ async function changeCluster(
   return outcome;
 }
 
-function isNewLogin({ presence, difference, steps }: Plan): boolean {
+function isNewLogin({ built }: Session, { presence, difference, steps }: Plan): boolean {
+  const root = secretKeyOf(built.resolved.deployment.rootPassword)?.secret;
   return (
     presence === "none" ||
     difference.changes.some(({ code }) => code === "changed-login") ||
-    steps.some((step) => step.action === "secret" && !step.needsReadyCluster)
+    steps.some(
+      (step) =>
+        step.action === "secret" && !step.needsReadyCluster && (step.secret ?? root) === root,
+    )
   );
 }
 

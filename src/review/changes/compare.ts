@@ -28,6 +28,7 @@ import { releaseChanges } from "./kinds/releases.ts";
 import { restarts } from "./kinds/restart.ts";
 import { changedStoreSetting, replacedStore } from "./kinds/store-settings.ts";
 import { unknownReleaseChanges } from "./kinds/unknown-releases.ts";
+import { changedUser } from "./kinds/users.ts";
 import { versionChanges } from "./kinds/versions.ts";
 import { type ClusterView, type Comparison, comparisonOf } from "./pair.ts";
 import type { Platform } from "./platform.ts";
@@ -55,6 +56,7 @@ export const changeKinds: readonly ChangeKind[] = [
   ambiguousStore,
   ...accessChanges,
   unlockedManagement,
+  changedUser,
   ...restarts,
   ...costs,
   unknownEffect,

@@ -36,12 +36,13 @@ function isWebhook(address = ""): boolean {
   return secretParts(address, { start: 0, end: address.length }, "webhook").length > 0;
 }
 
-/** The variables of `root env NAME` and `secret-key env NAME`. */
+/** The variables of `root env NAME`, `password env NAME` and `secret-key env NAME`. */
 function listPasswordVariables(deployment: Deployment): readonly string[] {
   const ofStores = deployment.dependencies.map(
     ({ kind }) => clientLogin(deployment, kind)?.password.value,
   );
-  return [deployment.rootPassword, ...ofStores]
+  const ofUsers = deployment.users?.map(({ password }) => password) ?? [];
+  return [deployment.rootPassword, ...ofUsers, ...ofStores]
     .flatMap((password) => (password === undefined ? [] : partsOf(password)))
     .flatMap((part) => (part.kind === "environment" ? part.variable : []));
 }

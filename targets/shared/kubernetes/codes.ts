@@ -26,6 +26,7 @@ export const sharedCodes = defineCodes({
       mtu: message`Kubernetes ignores the MTU of network "${"network"}"`,
       plain: message`this Ingress has no TLS, which most Ingress controllers need for gRPC`,
       environment: message`Kubernetes manifests can't read ${"variable"} from your environment`,
+      users: message`only \`milvusc apply\` creates users, and it doesn't run for GitOps or a parent chart`,
       class: message`Ingress class "${"class"}" can't forward gRPC to Milvus unless Milvus uses TLS`,
       encrypted: message`the Gateway would connect without TLS, but Milvus only accepts TLS connections`,
       authority: message`\`ca\` has no effect, because Milvus doesn't use TLS`,

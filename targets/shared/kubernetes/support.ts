@@ -2,7 +2,9 @@
 
 import { advising, toWrite } from "../../../src/base/diagnostics/advice.ts";
 import type { Diagnostic } from "../../../src/base/diagnostics/diagnostic.ts";
+import { gitOpsOf } from "../../../src/ir/gitops.ts";
 import type { IrPath, Resolved } from "../../../src/ir/origins.ts";
+import { hasParentChart } from "../../../src/ir/own-values.ts";
 import {
   componentsByName,
   isAdvertisedPort,
@@ -55,6 +57,11 @@ export function checkShared(
       `Replace \`env ${variable}\` with the value itself. For a password or key, replace it with ` +
       '`secret "NAME"`, and create a Kubernetes Secret with that name.';
     limits.unsupported("environment", at, { variable }, help);
+  }
+  const [user] = deployment.users ?? [];
+  if (user && (gitOpsOf(deployment, target) || hasParentChart(deployment, target))) {
+    const help = "Remove the `user` statements, and create those users with a Milvus client.";
+    limits.unsupported("users", ["users", user.name], {}, help);
   }
   checkMounts(deployment, target, limits);
   checkAccess(layout, table, limits);

@@ -33,7 +33,12 @@ function render(values, isInstall) {
       replicas: section?.replicaCount ?? 1,
       ...(kind === "StatefulSet" && { volumeClaimTemplates: [claimTemplate(section.persistence)] }),
       template: {
-        metadata: { labels: metadata(name).labels },
+        metadata: {
+          labels: {
+            ...metadata(name).labels,
+            ...(/standalone|proxy/.test(name) && { serves: "clients" }),
+          },
+        },
         spec: {
           nodeSelector: section?.nodeSelector,
           containers: [{ resources: section?.resources, ...container }],
@@ -67,7 +72,10 @@ function render(values, isInstall) {
         apiVersion: "v1",
         kind: "Service",
         metadata: metadata("milvus"),
-        spec: { selector: metadata("").labels, ports: [{ name: "milvus", port: 19530 }] },
+        spec: {
+          selector: { ...metadata("").labels, serves: "clients" },
+          ports: [{ name: "milvus", port: 19530 }],
+        },
       },
       {
         apiVersion: "v1",

@@ -72,7 +72,12 @@ export class Kubernetes extends ApiServer {
 
   #operate(resource) {
     const { name, generation } = resource.metadata;
-    const metadata = { labels: { "app.kubernetes.io/instance": name } };
+    const labels = { instance: name, name: "milvus", component: "standalone" };
+    const metadata = {
+      labels: Object.fromEntries(
+        Object.entries(labels).map(([key, value]) => [`app.kubernetes.io/${key}`, value]),
+      ),
+    };
     const containers = [
       {
         name: "standalone",

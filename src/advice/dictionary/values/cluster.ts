@@ -239,12 +239,6 @@ export const clusterRows: readonly ValueRow[] = [
     write: "HERE > disk $1",
   },
   {
-    words: "user users",
-    in: "cluster",
-    when: /^(?!root\b)[a-z][\w-]* .*\b(?:password|secret|roles?)\b/,
-    note: "A cluster file cannot create users. For an application's own user, see `milvusc explain passwords`.",
-  },
-  {
     words: "standby",
     in: "cluster",
     when: /^(?:of|for) ([a-z][a-z\d-]*)$/,

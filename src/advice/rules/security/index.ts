@@ -2,6 +2,7 @@ export { credentialMismatch } from "./credential-mismatch.ts";
 export { defaultRootPassword } from "./default-root-password.ts";
 export { enabledIntrospection } from "./enabled-introspection.ts";
 export { exposedConsole } from "./exposed-console.ts";
+export { invalidUser } from "./invalid-user.ts";
 export { knownVulnerability } from "./known-vulnerability.ts";
 export { loggedStorageKey } from "./logged-storage-key.ts";
 export { missingAuthorization } from "./missing-authorization.ts";

@@ -1,5 +1,6 @@
 import { templateParts } from "../../../compiler/passes/queries.ts";
 import { defineRule, message } from "../../../compiler/passes/rule.ts";
+import { partsOf } from "../../../ir/queries.ts";
 import type { Deployment } from "../../../ir/schema.ts";
 
 export const unusedSecret = defineRule({
@@ -26,8 +27,10 @@ export const unusedSecret = defineRule({
   yaml: { via: "never", reason: "A Secret in your YAML may be used by objects in other files." },
 });
 
-function usedNames({ components, jobs }: Deployment): ReadonlySet<string> {
-  const parts = [...components, ...jobs].flatMap(templateParts);
+function usedNames({ components, jobs, users = [] }: Deployment): ReadonlySet<string> {
+  const parts = [...components, ...jobs]
+    .flatMap(templateParts)
+    .concat(users.flatMap(({ password }) => partsOf(password)));
   const files = components.flatMap(({ secretFiles }) => secretFiles);
   return new Set([...parts, ...files].flatMap((one) => ("secret" in one ? one.secret : [])));
 }

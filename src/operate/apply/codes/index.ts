@@ -56,6 +56,7 @@ export const refusalKinds: readonly RefusalKind[] = Object.entries(groups).flatM
 /** The codes that `--allow` accepts. */
 export const allowableCodes: readonly string[] = [
   ...Object.keys(outageRefusals),
+  "foreign-user",
   "too-little-room",
   "undone-revision",
   "unenforced-policies",

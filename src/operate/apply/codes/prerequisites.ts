@@ -23,6 +23,11 @@ export const prerequisiteRefusals = {
     why: "A newly generated value wouldn't match the one that Milvus and your applications use.",
     help: "Restore the `.env` file or the Secret. To set new values instead, see `milvusc explain passwords`.",
   },
+  "foreign-user": {
+    summary: "Milvus already has a user with a declared name, which milvusc didn't create",
+    why: "Taking it over would replace its password and its roles, and could lock an application out.",
+    help: "Choose another name. To take the user over, run `milvusc apply --allow foreign-user`.",
+  },
   "wrong-root-password": {
     summary:
       "the root password in `.env` or in the Secret differs from the one that Milvus accepts",

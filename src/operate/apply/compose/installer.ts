@@ -4,7 +4,6 @@ import { layOut } from "../../../../targets/compose/layout.ts";
 import { listMissingInputs } from "../../../../targets/compose/next-steps.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { backupKey, hasBackup } from "../../../review/changes/kinds/protections.ts";
-import { isSetIn } from "../../../view/project/env-files.ts";
 import { readCrashLines } from "../../cluster/crash-log.ts";
 import { containerOf } from "../../cluster/docker/containers.ts";
 import { removeKeepers } from "../../cluster/docker/keepers.ts";
@@ -86,7 +85,7 @@ export class Compose implements Installer {
     const project = this.#project;
     const ofInputs = [
       ...refuseTwoValues(project, this.#host),
-      ...refuseMissingInputs(project),
+      ...refuseMissingInputs(project, this.secrets),
       ...(await refuseQuickStart(project)),
     ];
     if (ofInputs.length > 0) return { ...nothingInstalled, refusals: ofInputs };
@@ -185,12 +184,12 @@ export class Compose implements Installer {
 }
 
 /** The variables and files that `build` asks for. */
-function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
+function refuseMissingInputs({ built }: Project, envFile: EnvFile): readonly Refusal[] {
   const { resolved, folder, exists, view } = built;
   const steps = listMissingInputs(layOut(resolved.deployment), {
     folder,
     includedBy: view.includer,
-    isSet: (name) => isSetIn(files.loaded[".env"]?.text, name),
+    isSet: (name) => envFile.isSet(name),
     exists,
   });
   if (steps.length === 0) return [];

@@ -22,6 +22,7 @@ import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
 import { findCommit } from "../record/revision.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
+import { hasUsers, listUserKeys, nameKey } from "../secrets/store.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
 import { listClusterFiles, readCheckout } from "./history.ts";
@@ -248,7 +249,8 @@ function describeStart(session: Session, { history, difference }: Plan): DataRec
   if (history === undefined) throw new Error("the plan was made without the record");
   const { built, request } = session;
   const { survey, wanted, last } = history;
-  const { allowances, environment } = built.resolved.deployment;
+  const { deployment } = built.resolved;
+  const { allowances, environment } = deployment;
 
   // A rollback or a move puts the same data into new PVCs.
   const isRefilled = request.procedure === "--rollback" || request.procedure === "--move";
@@ -260,6 +262,7 @@ function describeStart(session: Session, { history, difference }: Plan): DataRec
     ...record,
     ...(survey.isReady && isUpgrade && { ready: last.milvus }),
     ...(isTakenOver && { checkout: survey.checkout?.describe() }),
+    ...(hasUsers(deployment, record) && { userSecrets: listUserKeys(deployment).map(nameKey) }),
     release: lastChangeOfMeaning,
     isProduction: environment === "production" || undefined,
     mayHaveDefaultPassword: mayFollowRestore(history) || undefined,

@@ -52,18 +52,18 @@ export async function prepareSearchTest(session: Session, isResumed: boolean): P
 
 /** Returns the plan's sentence on what counts as a failure. */
 export function describeSearchTest(test: SearchTest): string {
-  const stall = `nothing has made progress for ${stallSeconds / 60} minutes`;
+  const patience = `milvusc waits for up to ${stallSeconds / 60} minutes without progress.`;
   if (test.kind === "impossible")
     return (
-      `milvusc can't test searches (${test.why}), so the change has failed if a container doesn't become ` +
-      `ready, or Milvus fails the checks of \`milvusc doctor\`, and ${stall}.`
+      `Searches can't be tested (${test.why}), so the change has failed if a container doesn't become ready, ` +
+      `or Milvus fails the checks of \`milvusc doctor\`. ${patience}`
     );
 
   const { length } = test.kind === "known" ? test.collections : [undefined];
   const subject = test.kind === "known" ? `in ${counted(length, "loaded collection")} ` : "";
   return length === 0
-    ? `No collection is loaded, so the change has failed if Milvus doesn't answer again, and ${stall}.`
-    : `The change has failed if searches ${subject}don't work again, and ${stall}.`;
+    ? `No collection is loaded, so the change has failed if Milvus doesn't answer again. ${patience}`
+    : `The change has failed if searches ${subject}don't work again. ${patience}`;
 }
 
 /** Runs the searches again. A collection that a client has dropped or released since is left out. */

@@ -143,6 +143,8 @@ const record = z.object({
   succeeded: z.optional(revision),
   /** The last runs that changed the cluster, oldest first. archive.ts has their files. Added in 0.20. */
   revisions: z.optional(z.array(savedRevision)),
+  /** Set once users have been declared: the keys of their passwords, as `SECRET/KEY`. Added in 0.21. */
+  userSecrets: z.optional(texts),
   /** The release of milvusc that wrote the record. An older one would drop the fields that it does not know. */
   writtenBy: optionalText,
 });

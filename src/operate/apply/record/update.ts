@@ -36,6 +36,7 @@ export function advanceRecord(
     allows: previous?.allows ?? [...(survey.formerAllows ?? [])],
     orphanedCopies: survey.record?.orphanedCopies,
     checkout: checkout && { ...checkout, marks: [...marks].slice(0, mostMarks) },
+    userSecrets: survey.record?.userSecrets,
     applied: survey.record?.applied,
     succeeded: survey.record?.succeeded,
     revisions: survey.revisions.length > 0 ? [...survey.revisions] : undefined,

@@ -99,10 +99,11 @@ export function refusePublicLogins(deployment: Deployment, lookUp: Lookup): read
 }
 
 /** Returns a refusal if Milvus would reject this password. Its first start takes a short one, but a change does not. */
-export function refuseRootPassword(
+export function refusePassword(
   { title, value }: Stored,
   view: View,
   isChange: boolean,
+  whose = "root password",
 ): readonly Refusal[] {
   if (value === undefined) return [];
 
@@ -111,7 +112,7 @@ export function refuseRootPassword(
   const refuse = (fault: string): readonly Refusal[] => [
     {
       code: "unusable-secret",
-      reason: `the root password in ${title} ${fault}`,
+      reason: `the ${whose} in ${title} ${fault}`,
       remedy: [`Use a password of ${least} to ${passwordBytes.most} bytes, on a single line.`],
     },
   ];

@@ -49,6 +49,10 @@ export class EnvFile implements SecretStore {
     return (key) => (this.#isFile(key) ? this.#readFile(key) : this.#readVariable(key));
   }
 
+  isSet(name: string): boolean {
+    return Boolean(this.#host.variable(name)) || isSetIn(this.#text, name);
+  }
+
   describe(secret: string, keys: readonly string[]): string {
     return `${listed(keys.map((key) => this.#nameOf({ secret, key })))} in ${this.#path}`;
   }
@@ -130,8 +134,8 @@ export class EnvFile implements SecretStore {
     return { ...Object.fromEntries(placeholders), ...recovered };
   }
 
-  #nameOf({ secret, key }: SecretKey): string {
-    return this.#variables.nameOf(secret, key);
+  #nameOf({ secret, key, variable }: SecretKey): string {
+    return variable ?? this.#variables.nameOf(secret, key);
   }
 
   #isFile({ secret, key }: SecretKey): boolean {
@@ -143,7 +147,9 @@ export class EnvFile implements SecretStore {
 
   #readVariable(key: SecretKey): Stored {
     const name = this.#nameOf(key);
-    return { title: `the variable ${name}`, ...readValue(this.#text, name) };
+    // The text has only those variables of the shell that Compose reads, and it reads no user's password.
+    const value = this.#host.variable(name);
+    return { title: `the variable ${name}`, ...(value ? { value } : readValue(this.#text, name)) };
   }
 
   /** The file may be readable only for the user of the container. */

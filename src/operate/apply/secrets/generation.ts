@@ -7,7 +7,13 @@ import type { Installed, Refusal } from "../installer.ts";
 import type { History } from "../record/history.ts";
 import { storePasswordKey } from "../record/passwords.ts";
 import type { Step } from "../steps/step.ts";
-import { includesKey, listGeneratedKeys, type SecretKey, secretKeyOf } from "./store.ts";
+import {
+  includesKey,
+  listGeneratedKeys,
+  listUserKeys,
+  type SecretKey,
+  secretKeyOf,
+} from "./store.ts";
 
 /** Returns a step for each secret with `missing` keys, and one for recovered values, or why there is none. */
 export function planGeneration(
@@ -49,9 +55,11 @@ function refuseLost(
 ): Refusal | undefined {
   const { source, existing, last, wanted } = history;
   const hasRun = source === "workloads" || source === "record" || existing.length > 0;
-  const root = secretKeyOf(session.built.resolved.deployment.rootPassword);
+  const { deployment } = session.built.resolved;
+  const root = secretKeyOf(deployment.rootPassword);
 
   const lost = missing.filter((key) => {
+    if (includesKey(listUserKeys(deployment), key)) return false;
     const setting = includesKey([key], root) ? rootPasswordKey : storePasswordKey;
     const saved = last.settings[setting];
     return hasRun && saved !== undefined && saved === wanted.settings[setting];
@@ -108,7 +116,12 @@ function generationStep(session: Session, secret: string, keys: readonly string[
     hidePasswords(session, Object.values(values));
     await secrets.add(secret, values);
   };
-  return { action: "secret", description: `generate ${secrets.describe(secret, keys)}`, run };
+  return {
+    action: "secret",
+    description: `generate ${secrets.describe(secret, keys)}`,
+    secret,
+    run,
+  };
 }
 
 /** Keeps passwords that are in none of the files out of all later output. */
@@ -123,7 +136,8 @@ export function printPasswordCommand({ built, installer, output, report }: Sessi
   const root = secretKeyOf(deployment.rootPassword);
   if (root === undefined || !includesKey(listGeneratedKeys(deployment), root)) return;
 
-  const note = `Clients log in as user "root". To see the password, run:\n  ${installer.secrets.printReading(root)}`;
+  const who = deployment.users ? "Administrators" : "Clients";
+  const note = `${who} log in as user "root". To see the password, run:\n  ${installer.secrets.printReading(root)}`;
   if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, note] };
   output.print(`\n${note}\n`);
 }

@@ -7,14 +7,14 @@ import type { Installed } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import {
   checkCertificates,
+  refusePassword,
   refusePublicLogins,
-  refuseRootPassword,
   refuseShortLogins,
 } from "./checks.ts";
 import { hidePasswords, planGeneration } from "./generation.ts";
 import { findRootPassword, type PasswordPlan, planRootPassword } from "./root-password.ts";
 import { defaultPassword } from "./set-password.ts";
-import { listGeneratedKeys } from "./store.ts";
+import { hasUsers, listGeneratedKeys } from "./store.ts";
 
 const newPassword: Change = {
   code: "changed-login",
@@ -60,16 +60,19 @@ export async function planWithSecrets(
       : await planRootPassword(session, plan, password);
 
   const ofRoot = root.step ? [root.step] : [];
+  const users = hasUsers(deployment, plan.history.record)
+    ? await (await import("../users/plan.ts")).planUsers(session, plan, lookUp)
+    : { steps: [], changes: [], refusals: [] };
   const steps = root.step?.needsReadyCluster
-    ? [...generation.steps, ...read.steps, ...ofRoot]
-    : [...generation.steps, ...ofRoot, ...read.steps].concat(root.repair ?? []);
+    ? [...generation.steps, ...read.steps, ...ofRoot, ...users.steps]
+    : [...generation.steps, ...ofRoot, ...read.steps].concat(root.repair ?? [], users.steps);
 
   const certificates = checkCertificates(deployment, lookUp, environment.machine.now());
   const unusable = [
     ...certificates.refusals,
     ...refusePublicLogins(deployment, lookUp),
     ...refuseShortLogins(deployment, lookUp),
-    ...refuseRootPassword(password, built.view, root.step !== undefined),
+    ...refusePassword(password, built.view, root.step !== undefined),
   ];
   // A run without steps stops nothing, but the next restart would fail.
   const warnings = steps.length > 0 ? [] : unusable.map(({ reason }) => `warning: ${reason}`);
@@ -77,12 +80,13 @@ export async function planWithSecrets(
   const installed: Installed = {
     ...read,
     steps,
-    changes: root.step ? [...read.changes, newPassword] : read.changes,
+    changes: read.changes.concat(root.step ? newPassword : [], users.changes),
     notes: read.notes.concat(root.note ?? [], warnings),
     unchecked: certificates.unchecked.concat(read.unchecked ?? []),
     refusals: read.refusals.concat(
       generation.refusals,
       root.refusal ?? [],
+      users.refusals,
       steps.length > 0 ? unusable : [],
     ),
     isSettled: (change) =>

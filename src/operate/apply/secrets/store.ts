@@ -2,11 +2,14 @@
 
 import type { Deployment, Template } from "../../../ir/schema.ts";
 import type { Refusal } from "../codes/index.ts";
+import type { DataRecord } from "../record/format.ts";
 import type { Step } from "../steps/step.ts";
 
 export interface SecretKey {
   readonly secret: string;
   readonly key: string;
+  /** Takes the place of both for `env NAME`, which only Compose has. */
+  readonly variable?: string;
 }
 
 export interface Stored {
@@ -59,4 +62,22 @@ export function secretKeyOf(value: Template | undefined): SecretKey | undefined 
 
 export function includesKey(keys: readonly SecretKey[], wanted: SecretKey | undefined): boolean {
   return keys.some(({ secret, key }) => secret === wanted?.secret && key === wanted.key);
+}
+
+/** Returns the text that stands for a key in the saved state. */
+export function nameKey({ secret, key }: SecretKey): string {
+  return `${secret}/${key}`;
+}
+
+/** Returns the keys that hold the passwords of the declared users. */
+export function listUserKeys({ users = [] }: Deployment): readonly SecretKey[] {
+  return users.flatMap(({ password }) => secretKeyOf(password) ?? []);
+}
+
+/** Returns whether Milvus may have users of milvusc. A backup can bring back one whose statement is long gone. */
+export function hasUsers(
+  { users, authorization }: Deployment,
+  record: DataRecord | undefined,
+): boolean {
+  return authorization && (users ?? record?.userSecrets) !== undefined;
 }

@@ -78,6 +78,8 @@ interface ScriptStep {
 interface SecretStep {
   readonly action: "secret";
   readonly description: string;
+  /** The secret that it generates. */
+  readonly secret?: string;
   /** It only copies a value that the cluster already has into this checkout. */
   readonly isLocal?: true;
   run(): Promise<void>;

@@ -11,6 +11,8 @@ export const ClientRequest = z.object({
   loginProblem: z.optional(z.string()),
   /** Milvus needs a login, and takes `root:Milvus`. */
   takesDefaultLogin: z.optional(z.boolean()),
+  /** The roles and grants that declared users have beyond their declared access, as phrases by user. */
+  extraGrants: z.optional(z.record(z.string(), z.array(z.string()))),
 });
 
 export type ClientRequest = z.infer<typeof ClientRequest>;

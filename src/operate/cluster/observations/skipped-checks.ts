@@ -67,6 +67,7 @@ const kinds = {
   "namespace-deletion": { effect: "none", text: message`whether the namespace is being deleted` },
 
   // These only lead to advice about a working cluster. Many clusters and many users' permissions never allow them.
+  users: { effect: "none", text: message`the grants of the declared users` },
   configuration: { effect: "none", text: message`part of the configuration` },
   applications: { effect: "none", text: message`applications in namespace "${"namespace"}"` },
   "application-objects": {

@@ -2,6 +2,7 @@
 
 import { compareText } from "../../../base/text/lists.ts";
 import { rootPasswordKey } from "../../../catalog/configuration.ts";
+import { readUsers } from "../../../ir/users.ts";
 import { textAt } from "../../../view/node.ts";
 import { currentText } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
@@ -120,17 +121,22 @@ export async function observeEngine(
     view && all && (survey.composeVersion || composeVersionOf(session)),
     all && volumesOf(view, session),
     absentImagesOf(view, members, session),
-    lookInside(members, running, {
-      exec: (container, words, options) =>
-        session.run(
-          options?.input ? engineCommands.execWithInput : engineCommands.exec,
-          [idOf(container), words],
-          options,
-        ),
-      session,
-      token,
-      rootPasswordOf: () => rootPassword,
-    }),
+    lookInside(
+      members,
+      running,
+      {
+        exec: (container, words, options) =>
+          session.run(
+            options?.input ? engineCommands.execWithInput : engineCommands.exec,
+            [idOf(container), words],
+            options,
+          ),
+        session,
+        token,
+        rootPasswordOf: () => rootPassword,
+      },
+      readUsers(view?.files ?? []),
+    ),
     members.some(({ restarts }) => restarts > 0) && readEnds(members, idOf, session),
     ...members
       .filter(

@@ -1,6 +1,7 @@
 /** Collects observations of one namespace. It goes by pods, so the installer makes no difference. */
 
 import type * as z from "zod/mini";
+import { readUsers } from "../../../ir/users.ts";
 import { currentText } from "../../../view/value.ts";
 import type { View } from "../../../view/view.ts";
 import { kubernetesCommands } from "../../cluster/commands.ts";
@@ -247,13 +248,18 @@ export async function observeKubernetes(
   const strangers = (allPods ?? []).filter((pod) => !isOurs(pod));
   const [secrets, client, isolation, applications] = await Promise.all([
     secretsOf(pods, session),
-    lookInside(containers, view, {
-      exec,
-      session,
-      token,
-      rootPasswordOf: ({ name }) =>
-        ownPods.some(({ metadata }) => metadata.name === name) ? rootPassword : undefined,
-    }),
+    lookInside(
+      containers,
+      view,
+      {
+        exec,
+        session,
+        token,
+        rootPasswordOf: ({ name }) =>
+          ownPods.some(({ metadata }) => metadata.name === name) ? rootPassword : undefined,
+      },
+      readUsers(view?.files ?? []),
+    ),
     policies &&
       observeIsolation({ namespace, pods, containers, policies, writtenPolicies, exec, session }),
     observeApplicationPods(

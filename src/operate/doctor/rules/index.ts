@@ -38,6 +38,7 @@ import { unpullableImage } from "./kubernetes/unpullable-image.ts";
 import { unschedulablePod } from "./kubernetes/unschedulable-pod.ts";
 import { publicRootPassword } from "./logins/public-root-password.ts";
 import { rejectedLogin } from "./logins/rejected-login.ts";
+import { undeclaredGrant } from "./logins/undeclared-grant.ts";
 import { unusableRootPassword } from "./logins/unusable-root-password.ts";
 import { dockerSnap } from "./machine/docker-snap.ts";
 import { missingAutostart } from "./machine/missing-autostart.ts";
@@ -202,6 +203,7 @@ export const systemRules: readonly SystemRule[] = [
   missingAutostart,
   rejectedLogin,
   publicRootPassword,
+  undeclaredGrant,
   unusableRootPassword,
   expiredCertificate,
   // Last, so that it silences no rule that says why the procedure has failed.

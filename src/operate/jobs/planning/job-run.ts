@@ -10,6 +10,8 @@ import type { Plan } from "../../apply/plan.ts";
 import { rollbackMarker } from "../../apply/procedures/launch.ts";
 import type { Copy } from "../../apply/procedures/state.ts";
 import { replaceDefaultPassword } from "../../apply/secrets/root-password.ts";
+import { hasUsers } from "../../apply/secrets/store.ts";
+import { updateUsers } from "../../apply/users/update.ts";
 import { Failure } from "../../cluster/tools.ts";
 import type { JobRun } from "../job.ts";
 import type { Runner } from "../runner.ts";
@@ -176,6 +178,14 @@ export class ProcedureRun implements JobRun {
     if (state.lock?.procedure.isUnfinished)
       await run.carryOut((await this.#readAcceptedPlan()).steps);
     if (this.#procedure.restores) await replaceDefaultPassword(this.session);
+    if (hasUsers(this.session.built.resolved.deployment, plan.history?.record)) {
+      // The data is in place, so this is no reason to leave the job unfinished.
+      const failure = await catchFailure(updateUsers(this.session));
+      if (failure)
+        this.session.output.error(
+          `warning: couldn't update the users: ${failure.message}. Run \`milvusc apply\` afterwards.\n`,
+        );
+    }
     await recordEnd(this.session);
     this.#hasInstalled = true;
     this.hasStarted = true;

@@ -16,6 +16,7 @@ import { type OutputFile, plain } from "../../../compiler/artifact.ts";
 import type { Target } from "../../../compiler/target.ts";
 import type { Resolved } from "../../../ir/origins.ts";
 import { settingsNamed } from "../../../ir/target-settings.ts";
+import { userLines } from "../../../ir/users.ts";
 import type { FileFacts, FoundDeployment, Reading } from "../../../view/find/found.ts";
 import { hasNameOfMilvus } from "../../../view/find/signs.ts";
 import { fileOf, readContext, type YamlFile } from "../../../view/node.ts";
@@ -95,9 +96,10 @@ export function readingOf({
 
 /** Generates a deployment's YAML files as trees, without printing them. */
 export function filesFor(resolved: Resolved, target: Target, prefix = ""): readonly YamlFile[] {
-  return target.emit(resolved, target.formToRead?.(resolved)).flatMap((artifact) => {
+  return target.emit(resolved, target.formToRead?.(resolved)).flatMap((artifact, index) => {
     if (artifact.kind !== "yaml") return [];
-    const text = artifact.header.map((line) => `# ${line}\n`).join("");
+    const header = artifact.header.concat(index === 0 ? userLines(resolved.deployment) : []);
+    const text = header.map((line) => `# ${line}\n`).join("");
     return fileOf({ name: prefix + artifact.path, text }, artifact.documents.map(plain));
   });
 }

@@ -1,6 +1,7 @@
 /** Asks the running containers of a cluster, by `exec`. The answers are written into the containers. */
 
 import type { Ended } from "../../../../base/host/machine.ts";
+import type { Access } from "../../../../ir/users.ts";
 import type { View } from "../../../../view/view.ts";
 import { filled, insideCommands } from "../../../cluster/commands.ts";
 import { databasesIn } from "../../../cluster/inside/etcd-keys.ts";
@@ -18,6 +19,7 @@ import { compareContents } from "./contents.ts";
 import { readFolderSync } from "./folder-sync.ts";
 import { compareDisks, readHealStatus } from "./object-parts.ts";
 import { probeStores } from "./probe-stores.ts";
+import { readGrants } from "./read-grants.ts";
 import { readLocalDisk, readMemory } from "./read-room.ts";
 import { readStartScript } from "./start-script.ts";
 
@@ -44,6 +46,7 @@ export async function lookInside(
   members: readonly Container[],
   view: View | undefined,
   access: Omit<Inside, "running">,
+  users: readonly Access[],
 ): Promise<Client | undefined> {
   const running = members.filter(canRunCommands);
   const inside: Inside = { ...access, exec: inBatches(access.exec), running };
@@ -56,7 +59,7 @@ export async function lookInside(
     ({ pod, service }) => pod || storeOf(view, "metadata")?.workloads.includes(service),
   );
   // The commands run in this order, so the evidence of health comes first if time runs out.
-  const askedMilvus = askMilvus(inside, withRole("milvus"), view, () =>
+  const askedMilvus = askMilvus(inside, withRole("milvus"), view, users, () =>
     databasesIn(inside, etcd, view),
   );
   const asked = [
@@ -94,6 +97,7 @@ async function askMilvus(
   inside: Inside,
   all: readonly Container[],
   view: View | undefined,
+  users: readonly Access[],
   findDatabases: FindDatabases,
 ): Promise<Client | undefined> {
   const connecting = all.map(async (milvus) => {
@@ -103,8 +107,11 @@ async function askMilvus(
     return await askClientPort(inside, milvus, view);
   });
   const connection = (await Promise.all(connecting)).find(Boolean);
-  if (connection) await askCollections(inside, connection, findDatabases);
-  return connection?.client;
+  if (connection === undefined) return undefined;
+
+  await askCollections(inside, connection, findDatabases);
+  await readGrants(inside, connection, users);
+  return connection.client;
 }
 
 /** Fills in `space` and `isReadOnly` of its mounts. */
