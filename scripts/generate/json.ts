@@ -3,6 +3,7 @@ import type { DiagnosticsJson } from "../../src/base/diagnostics/render/json.ts"
 import { limits } from "../../src/base/diagnostics/render/limit.ts";
 import type { Outcome, ReportJson } from "../../src/operate/apply/report.ts";
 import type { HistoryJson } from "../../src/operate/apply/status/history.ts";
+import type { OverviewJson } from "../../src/operate/apply/status/overview.ts";
 import type { StatusJson } from "../../src/operate/apply/status/render.ts";
 import type { Diagnosis, Gap } from "../../src/operate/doctor/diagnosis.ts";
 import {
@@ -239,6 +240,22 @@ const status: Fields<StatusJson> = {
   ],
 };
 
+const overview: Fields<OverviewJson> = {
+  clusters: [
+    "One item for each cluster and target.",
+    {
+      cluster: status.cluster,
+      target: status.target,
+      file: "Its cluster file.",
+      hasChanges:
+        "Whether the cluster file has changes that aren't applied, or `null` if that is unknown.",
+      error: "Why its state couldn't be read, or `null`.",
+      // The type would ask for all of those fields again.
+      status: "The fields above, or `null` after an error." as never,
+    },
+  ],
+};
+
 const history: Fields<HistoryJson> = {
   cluster: status.cluster,
   target: status.target,
@@ -374,6 +391,8 @@ export function jsonPage(): string {
     valueTable("outcome", outcomes),
     "## status",
     fieldTable(status),
+    "For several clusters, it prints these fields instead:",
+    fieldTable(overview),
     "## history",
     fieldTable(history),
     "## doctor",

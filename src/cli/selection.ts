@@ -55,15 +55,14 @@ export async function choosePrograms(host: Host, search: Search): Promise<Select
   const hasNoTemplate = declarationsIn(readPrograms(host, defaults)).length === 0;
   if (defaults.length === 1 && hasNoTemplate) return { programs: defaults, leftOut: [] };
 
-  const staysInFolder = isLive && cluster === undefined;
-  if (staysInFolder || readClusters(host, near).some(isWanted))
-    return { programs: near, leftOut: [] };
+  if (readClusters(host, near).some(isWanted)) return { programs: near, leftOut: [] };
 
   // A program without `out` may be an example.
   const below = await withoutExcluded(host, new Sources(host, undefined).programsIn(folder));
   const clusters = readClusters(host, below);
   const deployed = clusters.filter(({ name, hasOut }) => hasOut || name === cluster);
-  if (deployed.length === 0) return { programs: near, leftOut: [] };
+  const staysInFolder = isLive && cluster === undefined;
+  if (staysInFolder || deployed.length === 0) return { programs: near, leftOut: deployed };
 
   const leftOut = clusters.filter(({ program }) => !hasClusterIn(deployed, program));
   return { programs: below.filter((program) => !hasClusterIn(leftOut, program)), leftOut };
@@ -79,18 +78,17 @@ export async function withPrograms(call: Call, search: Search = {}): Promise<Cal
 
   const cluster = call.value("cluster");
   const { programs, leftOut } = await choosePrograms(call.host, { ...search, cluster });
-  if (programs.length === 0)
-    throw new UsageError(
-      "missing FILE: this folder has no .mvs file",
-      `Pass the path of a cluster file, or create ${defaultName} with \`milvusc init\`.`,
-    );
-
   if (cluster === undefined && leftOut.length > 0) {
     const names = leftOut.map(({ name, program }) => `${name} (${pathWord(program)})`);
     call.host.writeError(
       `note: skipped ${listed(names)}. To include a cluster, pass the path of its file.\n`,
     );
   }
+  if (programs.length === 0)
+    throw new UsageError(
+      "missing FILE: this folder has no .mvs file",
+      `Pass the path of a cluster file, or create ${defaultName} with \`milvusc init\`.`,
+    );
   return retyped(call, { operands: programs });
 }
 

@@ -1,5 +1,6 @@
 /** Opens the cluster that `status` and `logs` read. They select it as `apply` does, but need no plan. */
 
+import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import type { Resolved } from "../../ir/origins.ts";
 import { isKubernetes } from "../../ir/queries.ts";
 import { contextOf, namespaceOf } from "../../ir/target-settings.ts";
@@ -22,14 +23,24 @@ import { rejectEngine } from "./options.ts";
 import { Output } from "./output.ts";
 import { requireView } from "./view.ts";
 
-/** Returns the exit code of `work`, which only reads the cluster. */
+/** The clusters that a command line selects, before any is opened. */
+export interface Selected {
+  readonly call: Call;
+  readonly compiled: CompiledBuild;
+  readonly choices: readonly Choice[];
+  readonly environment: Environment;
+}
+
+/** Returns the exit code of `work`, or of `workOnAll` if there is one and the command line selects several clusters. */
 export async function inspectCluster(
   typed: Call,
   computer: Computer,
   work: (cluster: ReadableCluster, output: Output) => Promise<number>,
+  workOnAll?: (selected: Selected, output: Output) => Promise<number>,
 ): Promise<number> {
+  const named = await withPrograms(typed, { isLive: workOnAll === undefined });
   // As in `build --check`, nothing is written, and the cluster file is not compared with earlier output.
-  const given = retyped(await withPrograms(typed, { isLive: true }), { options: { check: "" } });
+  const given = retyped(named, { options: { check: "" } });
   const output = new Output(given.host, []);
   const { user } = computer;
   const { machine } = watchCalls(computer.machine, user.interruption, (text) => output.error(text));
@@ -39,14 +50,20 @@ export async function inspectCluster(
     const program = await compileCluster(given);
     if (program === undefined) return exitCodes.errors;
     const { call, compiled } = program;
+    const choices = listChoices(compiled.request);
+    const selected = { call, compiled, choices, environment };
+
+    // Advised commands wouldn't find a cluster in a subfolder, so it gets a row too.
+    const isBelow =
+      typed.operands.length === 0 &&
+      !typed.has("cluster") &&
+      named.operands.some((path) => given.host.paths.dirname(path) !== ".");
+    if (workOnAll && (choices.length > 1 || isBelow) && !hasErrors(compiled.diagnostics))
+      return await workOnAll(selected, output);
     if (!(await isBuildable(call, compiled))) return exitCodes.errors;
 
-    const [only, another] = listChoices(compiled.request);
-    if (only !== undefined) output.selection = selectionOf(typed, call, only.folder);
-    const cluster =
-      only !== undefined && another === undefined && isKubernetes(only.entry.name)
-        ? await openInNamespace(call, only, environment, output)
-        : await openProject(call, compiled, environment, output);
+    if (choices[0] !== undefined) output.selection = selectionOf(typed, call, choices[0].folder);
+    const cluster = await openSelected(selected, output);
     return cluster === undefined ? exitCodes.errors : await work(cluster, output);
   } catch (error) {
     if (error instanceof Interruption || computer.user.interruption.aborted) return interruptedCode;
@@ -58,7 +75,7 @@ export async function inspectCluster(
 }
 
 /** A cluster, one of its targets, and its output folder. */
-interface Choice {
+export interface Choice {
   readonly resolved: Resolved;
   readonly entry: TargetEntry;
   readonly folder: string;
@@ -68,6 +85,16 @@ function listChoices(request: BuildRequest): readonly Choice[] {
   return selectFolders(request).flatMap(({ clusters, targets, folder }) =>
     clusters.flatMap((resolved) => targets.map((entry) => ({ resolved, entry, folder }))),
   );
+}
+
+/** Returns undefined after an error that has been printed. Throws unless exactly one cluster is selected. */
+export function openSelected(
+  { call, compiled, choices: [only, another], environment }: Selected,
+  output: Output,
+): Promise<ReadableCluster | undefined> {
+  return only !== undefined && another === undefined && isKubernetes(only.entry.name)
+    ? openInNamespace(call, only, environment, output)
+    : openProject(call, compiled, environment, output);
 }
 
 /** On Kubernetes, the cluster file alone says where the cluster is, so the rest is worked out while kubectl runs. */
@@ -98,7 +125,7 @@ async function readView(call: Call, { resolved, entry, folder }: Choice): Promis
   return await requireView(snapshot, `the output for cluster "${resolved.deployment.name}"`);
 }
 
-/** A Compose project also depends on the files around it. Throws unless exactly one cluster is selected. */
+/** A Compose project also depends on the files around it. */
 async function openProject(
   call: Call,
   compiled: CompiledBuild,

@@ -8,12 +8,17 @@ import { inspectCluster } from "./inspect.ts";
 
 /** Returns the exit code of `milvusc status`. */
 export function showStatus(call: Call, machine: Machine, user: User): Promise<number> {
-  return inspectCluster(call, { machine, user }, async (cluster, output) => {
-    const status = await readStatus(cluster);
-    const isJson = call.value("format") === "json";
-    output.print(
-      isJson ? renderJsonStatus(status) : renderStatus(status, output.selection, output.style),
-    );
-    return exitCodes.success;
-  });
+  const isJson = call.value("format") === "json";
+  return inspectCluster(
+    call,
+    { machine, user },
+    async (cluster, output) => {
+      const status = await readStatus(cluster);
+      output.print(
+        isJson ? renderJsonStatus(status) : renderStatus(status, output.selection, output.style),
+      );
+      return exitCodes.success;
+    },
+    async (selected, output) => (await import("./overview.ts")).showOverview(selected, output),
+  );
 }

@@ -5,6 +5,7 @@ import { Interruption } from "./tools.ts";
 
 /** A call that takes longer than this is worth a line. */
 const silentSeconds = 5;
+const unattendedSeconds = 20;
 
 /** Returns a machine that tells `onWait` about the first slow call of each tool. */
 export function reportWaits(machine: Machine, onWait: (text: string) => void): Machine {
@@ -24,6 +25,15 @@ export function reportWaits(machine: Machine, onWait: (text: string) => void): M
         clearTimeout(timer);
       }
     },
+  };
+}
+
+/** Tools that run at the same time can't share the terminal, and one that hangs must not hold back the others. */
+export function withoutTerminal(machine: Machine): Machine {
+  return {
+    ...machine,
+    run: (program, words, limits) =>
+      machine.run(program, words, { ...limits, isInteractive: false, seconds: unattendedSeconds }),
   };
 }
 

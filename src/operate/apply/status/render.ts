@@ -118,9 +118,12 @@ function listFacts(status: Status): readonly (readonly string[])[] {
   ];
 }
 
-function describeLastRevision({ number, summary, outcome }: SavedRevision): string {
-  const remark = { succeeded: "", failed: " (failed)", unfinished: " (not finished)" }[outcome];
-  return `${number}, ${summary}${remark}`;
+function describeLastRevision(revision: SavedRevision): string {
+  return `${revision.number}, ${revision.summary}${describeOutcome(revision)}`;
+}
+
+export function describeOutcome({ outcome }: SavedRevision): string {
+  return { succeeded: "", failed: " (failed)", unfinished: " (not finished)" }[outcome];
 }
 
 /** Returns how to get back to a revision that worked, if a run has ended before it did that. */
@@ -181,7 +184,7 @@ export function renderJsonStatus(status: Status): string {
   return `${JSON.stringify(toStatusJson(status), null, 2)}\n`;
 }
 
-function toStatusJson(status: Status) {
+export function toStatusJson(status: Status) {
   const { cluster, target, subject, state, missing, address, otherFolder, lastApply } = status;
   const { procedure } = status;
   const components = status.components.map((component) => {
