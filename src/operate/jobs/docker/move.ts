@@ -13,6 +13,7 @@ import { Failure } from "../../cluster/tools.ts";
 import { dataCheckOf, mountsOf, ownServices } from "../../platforms/compose/docker.ts";
 import { type Moves, movesOf } from "../../platforms/compose/move.ts";
 import type { Job, JobRun, MoveTask, Stage } from "../job.ts";
+import { Unsuited } from "../runner.ts";
 import { ComposeFiles } from "./compose-files.ts";
 import {
   checkRoom,
@@ -270,7 +271,7 @@ class ComposeMove implements Job {
     }
     const { copies, copied } = parseNote(lock.note);
     if (copied)
-      throw new Failure(
+      throw new Unsuited(
         "can't go back, because the data was already copied and Milvus may have written to the copy",
       );
 

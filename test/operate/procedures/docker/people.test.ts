@@ -53,7 +53,7 @@ const actions = {
 
 /** Does what the last message says, and returns the command to run next. */
 async function followAdvice(server, job, said, { last, goesBack }) {
-  const message = said.slice(said.search(/^(?:refused|error)\b/m));
+  const message = said.slice(Math.max(0, said.search(/^(?:refused|error|milvusc):/m)));
   if (message.includes("No space left")) {
     server.docker.inHelper = ":";
     return last;

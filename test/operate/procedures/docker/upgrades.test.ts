@@ -180,7 +180,10 @@ test.each([
 test.each([
   [
     "a rollback without the copy",
-    ({ docker }) => docker.run(["volume", "rm", "a-2.5.27"], {}),
+    ({ docker }) => {
+      docker.run(["rm", "a-2.5.27-keeper"], {});
+      docker.run(["volume", "rm", "a-2.5.27"], {});
+    },
     "rollback",
   ],
   [
