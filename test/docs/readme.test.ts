@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { wrap } from "../../src/base/diagnostics/render/style.ts";
 import { check } from "../../src/index.ts";
+import { serveSearches } from "../operate/apply/searches.ts";
 import { World } from "../operate/apply/world.ts";
 import { milvusc } from "../support/command-line.ts";
 import { builtFolder } from "./built-folder.ts";
@@ -61,6 +62,14 @@ test("all commands can be pasted in their order", async () => {
   }
 
   expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
+});
+
+test("each line of the excerpt is in the generated file", async () => {
+  const words = ["build", "--target", "compose", "--out", "deploy"];
+  const { files } = await milvusc(words, { files: { "cluster.mvs": oneLine } });
+  expect(files["deploy/compose.yaml"].split("\n")).toEqual(
+    expect.arrayContaining(blocksIn("yaml")[0].split("\n")),
+  );
 });
 
 test.each(blocksIn("mvs"))("the README's hook accepts %s", async (text) => {
@@ -180,6 +189,8 @@ test("the README shows what `apply` prints for its change", async () => {
     if (words[0] !== "network") return run(words, options);
     return words[1] === "ls" ? "backend\nfrontend\n" : JSON.stringify(networks);
   };
+
+  serveSearches(world);
 
   // A terminal shows both streams in the order of writing. The README ends at the question.
   let screen = "";
