@@ -15,15 +15,16 @@ export const commandDetails: Readonly<Record<string, Topics>> = {
       "Before the first startup, `apply` warns if there are too few nodes or zones for `spread`.",
       "The last line of `--dry-run` tells you if clients will be interrupted, or if something wasn't checked.",
     ],
-    "A change has failed, and `apply` [reverts it](../operate/apply.md#if-a-change-fails), if": [
-      "Milvus has crashed three times while its data stores were ready. If a store has only just started, and for " +
-        "any other service, it takes four crashes and 90 seconds.",
-      "A new container has run out of memory, or an older one has done so twice.",
-      "An image doesn't exist. If it can't be pulled or a container can't be created, `apply` waits for a minute.",
-      "A pod has had no node for 30 seconds, unless Cluster Autoscaler or Karpenter is adding one, or you passed " +
-        "`--allow unschedulable-pod`.",
-      "Milvus has too little memory to load its collections, and has made no progress for 30 seconds.",
-    ],
+    "`apply` [reverts a change](../operate/apply.md#if-a-change-fails) without waiting for five minutes if":
+      [
+        "Milvus has crashed three times while its data stores were ready. If a store has only just started, and for " +
+          "any other service, it takes four crashes and 90 seconds.",
+        "A new container has run out of memory, or an older one has done so twice.",
+        "An image doesn't exist. If it can't be pulled or a container can't be created, `apply` waits for a minute.",
+        "A pod has had no node for 30 seconds, unless Cluster Autoscaler or Karpenter is adding one, or you passed " +
+          "`--allow unschedulable-pod`.",
+        "Milvus has too little memory to load its collections, and has made no progress for 30 seconds.",
+      ],
     "While `apply` waits, including after an upgrade, a rollback or a migration": [
       "If the checks of `milvusc doctor` time out, `apply` repeats them with twice the time.",
       "`apply` exits with 1 if the namespace is being deleted, a node with one of the cluster's pods isn't ready, " +

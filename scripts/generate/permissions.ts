@@ -51,7 +51,7 @@ const applyPermissions = [
     subcommands: ["exec"],
     permission: "`create` on `pods/exec`",
     use:
-      "Upgrades, and measuring a PVC before shrinking it. It also lets milvusc stop Milvus in 15 seconds " +
+      "Test searches, users, upgrades, and measuring a PVC before shrinking it. It also lets milvusc stop Milvus in 15 seconds " +
       "instead of waiting for the whole grace period.",
   },
 ];

@@ -14,8 +14,8 @@ export const apply: Command = {
       "applies them using your own docker, podman, kubectl and helm. It also removes anything that is no longer " +
       "in the cluster file, except for data. It then waits until Milvus and its data stores are ready, and runs " +
       "the checks of `milvusc doctor`.",
-    "If a container keeps crashing or can't start after the change, apply reverts to the last revision that " +
-      "worked, and exits with 1. The plan tells you beforehand if a change cannot be undone. A revert only " +
+    "If searches don't work again after the change, or a container can't start, apply reverts to the last " +
+      "revision that worked, and exits with 1. The plan says beforehand if a change cannot be undone. A revert only " +
       "changes the deployment, so unlike --rollback, it loses no writes.",
     "Even with --yes, apply refuses to continue if the change puts data at risk, downgrades Milvus or needs a " +
       "step that apply can't run, if the cluster is locked, if a Secret is missing, or if Argo CD or Flux " +

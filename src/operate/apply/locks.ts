@@ -5,7 +5,7 @@ import type { Inspected } from "../cluster/docker/objects.ts";
 import type { Procedure } from "../cluster/observations/observations.ts";
 import { type Environment, Failure } from "../cluster/tools.ts";
 import { adviseOnUnfinished, nameProcedure } from "../cluster/unfinished.ts";
-import type { Refusal } from "./installer.ts";
+import type { Refusal } from "./codes/index.ts";
 
 /** What a run takes the lock for. */
 export interface LockedJob {

@@ -59,13 +59,14 @@ describe.each(["compose", "k8s"])("on %s", (target) => {
     expect(historyOf(world).at(-1)).toBe("3 apply failed");
   });
 
-  test("a start of five minutes is not reverted, and neither is its timeout", async () => {
+  test("a start of four minutes is only reverted if --timeout allows less", async () => {
     const world = await changed(target, withMemory(target, "7Gi"));
-    expect((await world.apply(["--yes", "--timeout", "2m"])).exit).toBe(1);
-    expect(historyOf(world).at(-1)).toBe("2 apply unfinished");
-
+    const impatient = await changed(target, withMemory(target, "7Gi"));
     expect((await world.apply()).exit).toBe(0);
     expect(historyOf(world).at(-1)).toBe("2 apply succeeded");
+
+    expect((await impatient.apply(["--yes", "--timeout", "2m"])).exit).toBe(1);
+    expect(historyOf(impatient).at(-1)).toBe("3 revert succeeded");
   });
 
   test("a crash after an upgrade is not reverted, the plan says so, and --revision is refused", async () => {

@@ -82,7 +82,10 @@ test.each([
   const { steps } = await world.copy().destroy(["--yes"]);
 
   const stopped = await world.stop();
-  expect(stopped).toMatchObject({ exit: 0, steps });
+  const isKeeper = (step) => step.includes("--name=shop-keeper");
+  expect([stopped.exit, stopped.steps.filter((step) => !isKeeper(step))]).toEqual([0, steps]);
+  // Without a container, a prune would delete the volumes.
+  expect(stopped.steps.some(isKeeper)).toBe(target === "compose");
   expect(stopped.output).not.toMatch(/volume rm|delete persistentvolumeclaim/);
   expect(await readStatus(world)).toMatchObject({ state: "stopped", components: [] });
 

@@ -1,33 +1,12 @@
 /** The searches decide whether a change stays, and the plan says beforehand what will happen. */
+
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { patience, runs } from "../../generator/runs.ts";
-import { answerScript } from "../doctor/grpc.ts";
 import { collection } from "../doctor/milvus.ts";
 import { changed, historyOf, withMemory } from "./sabotage.ts";
+import { serveSearches } from "./searches.ts";
 import { program, targets, World } from "./world.ts";
-
-const tooLarge = "grpc: received message larger than max";
-
-/** Gives the world a Milvus that answers over gRPC. With 9Gi, it refuses every search. */
-function serveSearches(world, stored = new Map([["default.books", collection()]])) {
-  const calls = [];
-  for (const tool of [world.docker, world.kubernetes]) {
-    const run = tool.run.bind(tool);
-    tool.run = (words, options) => {
-      if (!options.input?.startsWith("call()")) return run(words, options);
-
-      const installed = [
-        world.docker.containers,
-        world.kubernetes.all("deployment", "statefulset", "milvus"),
-      ];
-      const refuses = /"memory":"9Gi"|"Memory":9663676416/.test(JSON.stringify(installed));
-      const answers = refuses ? { Search: { code: 65535, message: tooLarge } } : {};
-      return answerScript(options.input, { stored, answers, calls }).output;
-    };
-  }
-  return { stored, calls };
-}
 
 const wasReverted = (world) => historyOf(world).some((line) => line.includes("revert"));
 
@@ -48,7 +27,7 @@ test.each(targets)("on %s, the outcome is what the plan has promised", patience,
     const promises = !words.includes("--no-revert");
     expect(said.includes("milvusc will revert"), said).toBe(promises);
     expect(said.includes("searches in 1 loaded collection"), said).toBe(promises && canSearch);
-    expect(said.includes("can't test searches"), said).toBe(promises && !canSearch);
+    expect(said.includes("Searches can't be tested"), said).toBe(promises && !canSearch);
 
     const fails = size in failures && (canSearch || size !== "9Gi");
     expect([exit, wasReverted(world)], said).toEqual([Number(fails), fails && promises]);

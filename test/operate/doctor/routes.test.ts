@@ -37,7 +37,7 @@ describe("on Docker", () => {
     expect([summary(found), found.line("objects")]).toMatchInlineSnapshot(`
       [
         "running",
-        "unknown: "minio" responds, but milvusc couldn't query it from "standalone"",
+        "unknown: "minio" responds, but it isn't known whether "standalone" can reach it",
       ]
     `);
   });

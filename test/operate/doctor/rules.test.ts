@@ -507,6 +507,7 @@ test("each rule has a test, a code of its own and an explanation", async () => {
       "loads",
       "room",
       "server",
+      "../apply/users/users",
     ].map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), "utf8")),
     ...inLogs.map(({ code }) => code),
     ...cases.map(([one]) => one ?? ""),

@@ -13,7 +13,6 @@ import { listChangedValues } from "../fields.ts";
 import type { SavedRevision } from "../record/format.ts";
 import { printStep } from "../steps/print.ts";
 import { changesCluster, type Step } from "../steps/step.ts";
-import { isDerived } from "./undone-work.ts";
 
 export const basisSchema = z.object({
   milvusc: z.string(),
@@ -67,4 +66,9 @@ function selectPublicValue(path: KeyPath, value: unknown): string {
   const isUnknown = setting !== undefined && !isKnownSetting(setting, String(value));
   const isSecret = isUnknown || isDerived(path) || path.slice(0, -1).some(surelyNamesSecret);
   return isSecret ? "" : JSON.stringify(hideValue(keys.join("."), value));
+}
+
+/** A checksum changes with every setting, and so does the text that has them all. Each has its own path too. */
+export function isDerived(path: readonly string[]): boolean {
+  return /checksum\/|milvusc\/config$|x-user-yaml|\.yaml\.content$/.test(path.join("."));
 }

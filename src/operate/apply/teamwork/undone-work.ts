@@ -13,6 +13,7 @@ import type { Revision, SavedRevision } from "../record/format.ts";
 import { describeRevision, findCommit, isShallow } from "../record/revision.ts";
 import { isManualReturn } from "../record/revisions.ts";
 import { changesCluster } from "../steps/step.ts";
+import { isDerived } from "./basis.ts";
 
 const code = "undone-revision";
 
@@ -176,11 +177,6 @@ function toTree({ trees, overlaid = [] }: RevisionFiles, hasOverlays: boolean): 
     }),
   );
   return Object.fromEntries(entries);
-}
-
-/** A checksum changes with every setting, and so does the text that has them all. Each has its own path too. */
-export function isDerived(path: readonly string[]): boolean {
-  return /checksum\/|milvusc\/config$|x-user-yaml|\.yaml\.content$/.test(path.join("."));
 }
 
 /** In a list, it's enough that we drop an item that they've added, or bring back one that they've removed. */

@@ -144,7 +144,8 @@ describe("a StatefulSet", () => {
     ],
   ])("with %s can break down", (_, objects, counts) => {
     const { causes, unready } = progressOf(namespace, [etcd], [etcd, ...objects]);
-    expect([causes[0].replica !== undefined, unready[0].isDown]).toEqual([counts, true]);
+    const [{ replica, isUnderWay }] = causes;
+    expect([replica !== undefined && !isUnderWay, unready[0].isDown]).toEqual([counts, true]);
   });
 
   test.each([
@@ -385,3 +386,44 @@ test.each([
     ]);
   },
 );
+
+test("the crash of a reused ReplicaSet counts, although the Deployment's message names another", () => {
+  const annotations = (revision) => ({ "deployment.kubernetes.io/revision": revision });
+  const proxy = {
+    kind: "Deployment",
+    metadata: { name: "proxy", uid: "proxy", generation: 4, annotations: annotations("4") },
+    spec: {
+      replicas: 1,
+      selector: { matchLabels: { app: "proxy" } },
+      template: { spec: specWith("new") },
+    },
+    status: {
+      observedGeneration: 4,
+      updatedReplicas: 1,
+      conditions: [{ type: "Progressing", message: 'ReplicaSet "proxy-good" has progressed.' }],
+    },
+  };
+  const owner = { kind: "ReplicaSet", name: "proxy-bad", uid: "bad" };
+  const pod = {
+    kind: "Pod",
+    metadata: { name: "proxy-bad-x", uid: "x", labels: { app: "proxy" }, ownerReferences: [owner] },
+    spec: specWith("new"),
+    status: states.crashing,
+  };
+  const countsWith = (revision) => {
+    const ownerReferences = [{ kind: "Deployment", name: "proxy", uid: "proxy" }];
+    const metadata = {
+      name: "proxy-bad",
+      uid: "bad",
+      annotations: annotations(revision),
+      ownerReferences,
+    };
+    const { causes } = progressOf(
+      namespace,
+      [proxy],
+      [proxy, { kind: "ReplicaSet", metadata }, pod],
+    );
+    return causes[0].replica !== undefined;
+  };
+  expect([countsWith("4"), countsWith("2")]).toEqual([true, false]);
+});

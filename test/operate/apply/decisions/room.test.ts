@@ -34,7 +34,7 @@ const nothingLoaded = { collections: { ...collections, loaded: [] } };
 /** Returns the ranked codes, why `--fail-on outage` refuses, and the last line of a dry run. */
 async function check(nodes, diagnosis, changes = []) {
   const session = {
-    request: { failOn: ["outage"] },
+    request: { failOn: ["outage"], allowed: ["too-little-room"] },
     built: { view: withNodes(nodes) },
     doctor: { diagnoseBefore: () => diagnosis },
   };

@@ -42,7 +42,7 @@ const withError = (diagnosis, code) => ({
 const stuck = withError(loading, "unloaded-collection");
 
 /** `doctor` gets the seconds since the steps, and those that it may take. */
-async function finish(doctor, steps = {}, controller = new AbortController()) {
+async function finish(doctor, steps = {}, controller = new AbortController(), own = {}) {
   const host = createMemoryHost();
   let time = 0;
   const session = {
@@ -58,6 +58,7 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
       user: { interruption: controller.signal },
       machine: { now: () => time, wait: (seconds) => (time += seconds) },
     },
+    ...own,
   };
   const conclusion = await conclude(session, { isUnchanged: false, ...steps });
   const { output, errors } = host.written;
@@ -111,6 +112,32 @@ test("a load that advances is waited for, although the log had its failures befo
     withError(withLists({ loading: [{ name: "c", percent }] }), "unloaded-collection");
   const doctor = (time) => (time < 500 ? at(Math.floor(time / 25)) : ready);
   expect(await finish(doctor, { before: at(0) })).toMatchObject({ outcome: "applied" });
+});
+
+test("a load of a quarter of an hour is only reverted once it stops advancing", async () => {
+  const at = (percent) => withLists({ loaded: ["a"], loading: [{ name: "c", percent }] });
+  const steps = { before: ready, reverts: true };
+
+  const slow = await finish((time) => (time < 900 ? at(Math.floor(time / 100)) : ready), steps);
+  expect([slow.outcome, slow.breakdown]).toEqual(["applied", undefined]);
+
+  const stalled = await finish((time) => at(Math.min(3, Math.floor(time / 100))), steps);
+  expect([stalled.breakdown?.message, stalled.time]).toEqual([
+    expect.stringContaining('collection "c" hasn'),
+    600,
+  ]);
+});
+
+test.each([
+  ["authorization on { root secret root }", [], "failed"],
+  ["authorization on { root secret root }", ["unenforced-policies"], "applied"],
+  ["authorization off", [], "applied"],
+])("without enforced policies, `%s` and --allow %j end as %s", async (login, allowed, outcome) => {
+  const [cluster] = compileText(`cluster shop standalone < milvus 2.6.27; ${login} >`).resolved;
+  const [error] = withError(ready, "unenforced-policies").diagnostics;
+  const open = { ...ready, diagnostics: [{ ...error, severity: "warning" }] };
+  const own = { request: { selection: [], allowed }, built: { files: [], resolved: cluster } };
+  expect(await finish(() => open, {}, undefined, own)).toMatchObject({ outcome });
 });
 
 test("a namespace that is deleted during the wait is not blamed on the edit", async () => {

@@ -1,4 +1,7 @@
 /** The examples of src/operate/apply/codes/owners.ts. */
+
+import { sabotage, withMemory } from "../sabotage.ts";
+import { Accounts } from "../users/accounts.ts";
 import { program } from "../world.ts";
 import { addLock, answer, type Example } from "./example.ts";
 
@@ -8,6 +11,8 @@ const memory = "standalone { memory 4Gi }";
 async function savePlan(world) {
   world.host.writeFile("plan.json", (await world.apply(["--dry-run", "--format=json"])).output);
 }
+
+const login = "authorization on { root generated secret root }";
 
 async function applyElsewhere(world, text) {
   const { host, computer } = world;
@@ -58,6 +63,21 @@ export const ownerExamples: readonly Example[] = [
     when: "a colleague has applied a hotfix that isn't committed",
     installed: k8s,
     prepare: (world) => applyElsewhere(world, program("k8s", memory)),
+  },
+  {
+    code: "failed-change",
+    when: "a change that was reverted is still in the cluster file",
+    installed: k8s,
+    program: withMemory("k8s", "5Gi"),
+    prepare: (world) => sabotage(world).apply(),
+  },
+  {
+    code: "foreign-user",
+    when: "somebody has created the user by hand",
+    installed: program("k8s", login),
+    program: program("k8s", `${login}; user shop { password generated secret shop; write shop }`),
+    prepare: (world) =>
+      new Accounts(world, "k8s").users.set("shop", { password: "theirs", roles: [] }),
   },
   {
     code: "deleted-namespace",
