@@ -1,7 +1,7 @@
 /** Finds the changes of other checkouts that a plan would undo. README.md explains how. */
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
-import { fieldsOf, isSame, type ValueChange } from "../../../base/fields.ts";
+import { fieldsOf, isSame, listOf, type ValueChange } from "../../../base/fields.ts";
 import { listChangedValues } from "../fields.ts";
 import { listClusterFiles, readOwnCheckout } from "../flow/history.ts";
 import { collectSessionFiles, readArchive } from "../flow/revisions.ts";
@@ -167,8 +167,11 @@ export function listRevisionChanges(
   return listChangedValues(old, now).filter(({ path }) => !isDerived(path));
 }
 
-/** Returns the documents by their kind and name, so that an added object doesn't shift the others. */
-function toTree({ trees, overlaid = [] }: RevisionFiles, hasOverlays: boolean): unknown {
+/** Returns the documents and the declared users by name, so that an added object doesn't shift the others. */
+function toTree(
+  { trees, overlaid = [], deployment }: RevisionFiles,
+  hasOverlays: boolean,
+): unknown {
   const patched = { path: "", documents: hasOverlays ? overlaid : [] };
   const entries = [...trees, patched].flatMap(({ path, documents }) =>
     documents.map((document) => {
@@ -176,7 +179,11 @@ function toTree({ trees, overlaid = [] }: RevisionFiles, hasOverlays: boolean): 
       return [kind === undefined ? `${path}:` : `${kind} ${fieldsOf(metadata).name}`, document];
     }),
   );
-  return Object.fromEntries(entries);
+  const users = listOf(fieldsOf(deployment).users).map((user) => [
+    `user ${fieldsOf(user).name}`,
+    user,
+  ]);
+  return Object.fromEntries([...entries, ...users]);
 }
 
 /** In a list, it's enough that we drop an item that they've added, or bring back one that they've removed. */

@@ -150,6 +150,18 @@ test("a user of somebody else is only taken over on request", async () => {
   expect([rightsOf("shop"), milvus.roles.get("theirs").length]).toEqual([ofShop, 1]);
 });
 
+test("an older checkout doesn't remove a colleague's user unasked", async () => {
+  const { world, milvus, change } = await start("k8s");
+  const { host, computer } = world;
+  world.clone(withUsers("k8s"));
+  world.computer = "desk";
+  await change(shop);
+
+  Object.assign(world, { host, computer });
+  expect((await change("")).said).toContain("code: undone-revision");
+  expect(milvus.users.has("shop")).toBe(true);
+});
+
 const access = fc.dictionary(fc.constantFrom("a", "b", "c"), fc.constantFrom("write", "read"));
 const declared = fc.dictionary(
   fc.constantFrom("ann", "bob", "cat"),
