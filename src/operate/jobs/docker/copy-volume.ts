@@ -83,9 +83,9 @@ export class CopyVolume {
   }
 
   /** DELETES the copy, but not its volume. */
-  async empty(): Promise<void> {
+  async empty(isCleanUp = false): Promise<void> {
     const { engine } = this.#site;
-    await askHelper(this.#site, deleteFiles, { to: this.name });
+    await askHelper(this.#site, deleteFiles, { to: this.name, isCleanUp });
     this.state = undefined;
     for (const command of removeKeepers(engine, await findKeepers(engine, this.name)))
       await engine.tools.read(command);
@@ -93,7 +93,7 @@ export class CopyVolume {
 
   /** A part of a copy is of no use, and may have filled the disk that the stores need. */
   async deleteIfPartial(): Promise<void> {
-    if (this.state === undefined) await this.empty();
+    if (this.state === undefined) await this.empty(true);
   }
 
   /** Copies the stores. The copy only counts once `beforeCompletion` has passed. */

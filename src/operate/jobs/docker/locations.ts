@@ -10,6 +10,8 @@ import { formatMinutes } from "../runner.ts";
 import type { Site } from "./site.ts";
 
 export interface HelperOptions {
+  /** It also runs after Ctrl-C, with the time limit of a short command. */
+  readonly isCleanUp?: boolean;
   /** It's mounted read-only at /from. */
   readonly from?: string;
   /** It's mounted at /to. */
@@ -37,11 +39,13 @@ export function helperCommand(
 export async function askHelper(site: Site, task: string, options: HelperOptions): Promise<string> {
   const { engine, run } = site;
   const name = options.variables?.NAME;
-  const ended = await engine.tools.attemptLong(helperCommand(site, task, options), {
-    onError(line) {
-      if (line.startsWith("progress: ")) run.showAmount(line.replace("progress", String(name)));
-    },
-  });
+  const command = helperCommand(site, task, options);
+  const onError = (line: string): void => {
+    if (line.startsWith("progress: ")) run.showAmount(line.replace("progress", String(name)));
+  };
+  const ended = await (options.isCleanUp && engine.tools.environment.user.interruption.aborted
+    ? engine.tools.attempt(command)
+    : engine.tools.attemptLong(command, { onError }));
   const answer = ended.output.trimEnd();
   if (ended.status === 0) return answer;
 

@@ -162,6 +162,8 @@ export class Site {
   async #stop(services: readonly string[], ...options: readonly string[]): Promise<void> {
     const ids = (await this.containers(services)).map(({ Id }) => Id);
     if (ids.length === 0) return;
+    // These may be the containers that a run has started which took the lock over.
+    await this.lock.check();
     this.#stopping = [this.engine.program, "stop", ...options, ...ids];
     await this.engine.tools.change(this.#stopping);
     this.#stopping = undefined;

@@ -45,6 +45,13 @@ export class ComposeUpgrade implements Job {
     await this.#copy.read();
     await this.#run.confirmPlan();
 
+    if (await this.#isOver()) {
+      this.#run.print(
+        "Nothing to do: this upgrade has finished, and its rollback copy was deleted.",
+      );
+      return [];
+    }
+
     const stages: Stage[] = [];
     for (const verb of this.#task.verbs) {
       if (verb === "check") stages.push({ name: "checks", run: () => this.#check() });
@@ -284,6 +291,20 @@ export class ComposeUpgrade implements Job {
   }
 
   /** Somebody may have started the new version by hand. Its data must not replace the copy of the old one. */
+  /** Returns whether a script repeats its upgrade step after the last step of its plan. */
+  async #isOver(): Promise<boolean> {
+    const { verbs, later } = this.#task;
+    if (
+      verbs.join() !== "upgrade" ||
+      this.#copy.state !== undefined ||
+      this.#site.lock.isUnfinished
+    )
+      return false;
+
+    const image = await this.#findOtherImage();
+    return image !== undefined && readImageVersion(image) === later[0]?.milvus.text;
+  }
+
   async #requireOldVersion(): Promise<void> {
     const { from } = this.#task;
     const remedy = [

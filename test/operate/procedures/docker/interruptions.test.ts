@@ -85,6 +85,25 @@ test("a rename that has lost its lock doesn't take the new project down", patien
   expect(server.docker.named("b-standalone-1")?.State.Status, server.log).toBe("running");
 });
 
+test("an upgrade that has lost its lock doesn't stop the new data stores", patience, async () => {
+  const [prepare, command] = procedures["an upgrade"];
+  const server = await prepare();
+  await server.runWith(command, /^docker stop -t/, () => server.succeed(command));
+  expect(server.docker.named("a-etcd-1")?.State.Status, server.log).toBe("running");
+});
+
+test(
+  "Ctrl-C during the copy releases the lock, and says that Milvus is down",
+  patience,
+  async () => {
+    const [prepare, command] = procedures["an upgrade"];
+    const server = await prepare();
+    const { said } = await server.runWith(command, whileCopying, "ctrl-c");
+    expect(said).toContain("Milvus is down.");
+    expect(server.markers.filter((name) => name.endsWith("-lock"))).toEqual([]);
+  },
+);
+
 describe.each(Object.entries(procedures))("%s", (name, [prepare, command, rows, rival]) => {
   const testMore = test.skipIf(
     isSample && !["an upgrade", "a rollback", "a migration"].includes(name),

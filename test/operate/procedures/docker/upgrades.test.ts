@@ -181,7 +181,7 @@ test.each([
   [
     "a rollback without the copy",
     ({ docker }) => {
-      docker.run(["rm", "a-2.5.27-keeper"], {});
+      docker.run(["rm", docker.named("a-2.5.27-keeper").Id], {});
       docker.run(["volume", "rm", "a-2.5.27"], {});
     },
     "rollback",
