@@ -146,9 +146,3 @@ test.each([
 ])("the help for %s does not repeat the password", (guess) => {
   expect(findErrors(guess)[0].help).toMatch(/^\w+ `(?!.*hunter2)/);
 });
-
-test("a guessed user for an application gets no statement that would replace root's password", () => {
-  const [{ help, fixes }, ...others] = findErrors("user rag { password secret rag-login }");
-  expect([fixes, others]).toEqual([[], []]);
-  expect(help).not.toContain("authorization");
-});

@@ -132,6 +132,7 @@ const mildChanges: Readonly<Record<string, string>> = {
   "changed-copies": "too few nodes, or too little room, is an outage",
   "changed-patch": "a patch that stops a role is an outage",
   "changed-profiles": "the container keeps running",
+  "changed-user": "a removed user or grant is an outage",
   "gained-access": "nothing closes",
   "grown-claim": "the volume grows in use",
   "left-in-place": "nothing is removed",

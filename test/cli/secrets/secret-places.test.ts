@@ -45,6 +45,7 @@ const surroundings = {
   ...logins("external", external),
   ...logins("backup to", backup),
   "authorization root": "authorization on { @ }",
+  "user password": "authorization on { root secret root }; user shop { @ }",
   "monitor alert": "monitor { @ }",
 };
 
@@ -293,8 +294,9 @@ test.each(targets)("each place in the plans for %s", async (target) => {
 
 test.each(places.filter(({ title }) => title in surroundings))(
   "the value of $title in .env is not saved",
-  async ({ name, around, prefix }) => {
-    const text = program("compose", around.replace("@", `${name} env V "${prefix}standard"`));
+  async ({ title, name, around, prefix }) => {
+    const standard = title === "user password" ? "" : `"${prefix}standard"`;
+    const text = program("compose", around.replace("@", `${name} env V ${standard}`));
     const { files } = await milvusc(["build", "--new-cluster"], { files: { "cluster.mvs": text } });
     const variables = `V=${prefix}${markerOf(1)}\nS3_USER=milvus\nS3_KEY=${markerOf(2)}\n`;
 

@@ -30,6 +30,8 @@ const repeated = [
   together("network net§ { members all }"),
   ...thrice('registry "r§.example.com" "mirror.example.com/r§"'),
   ...thrice('allow single-replica for @ "reason §"'),
+  "authorization on { root secret root }",
+  ...thrice("user app§ { password secret app§; read data§ }"),
   ...thrice("workload data§ { vectors §k; dim 8 }"),
   ...within("roles", 'variables { OWN_§ "§" }'),
   ...within("storage etcd", "alias meta§"),

@@ -4,7 +4,7 @@ import { defineSystemRule, message } from "../../rule.ts";
 export const undeclaredGrant = defineSystemRule({
   code: "undeclared-grant",
   severity: "warning",
-  effect: "none",
+  effect: "replaces",
   summary: "a declared user has a role or a grant that the cluster file doesn't give it",
   symptoms: ["an application can use a database that its `user` statement doesn't name"],
   why: "The user can do more than a reader of the cluster file would expect.",
