@@ -13,7 +13,10 @@ export function usersOf(context: DeployContext): User[] | undefined {
     const name = textArgument(bound, "name") ?? "";
     const { settings } = bound;
     const password = settings.get("password");
-    const help = "Add `password generated secret NAME` to its block.";
+    const help =
+      name === "root"
+        ? "Use `authorization on { root generated secret milvus-root }` instead, because Milvus always has root."
+        : "Add `password generated secret NAME` to its block.";
     requireSetting(context, bound, "password", "user", help);
     if (password === undefined) return [];
 

@@ -82,7 +82,7 @@ function answerGuesses(body, mode) {
 
 test.each([
   ["memory 8Gi; cpus 4; timezone UTC; env A=1", "standalone"],
-  ['user root; password "$P"; auth true', "standalone"],
+  ['password "$P"; auth true', "standalone"],
   ["user root", "standalone"],
   ["user root; root-path shop", "standalone"],
   ["milvus 2.6.27; management closed", "standalone"],

@@ -477,6 +477,8 @@ export const sameOutput: readonly (readonly [change: RegExp, targets: RegExp, wh
     "beside such scalars, only claims differ",
   ],
   [/type float16; .*«collections/, /./, "HNSW is no smaller than rows without an index"],
+  [/user «[^»]*» off/, /./, "no parent has either user"],
+  [/write a; «read a»/, /./, "writing includes reading"],
   [/group «[^»]*» off/, /./, "no parent has either group"],
   [/; group hot \{[^«]*«default»/, /./, "the only group is the default one anyway"],
   [/«egress /, /./, "without a component, `egress` is for Milvus"],

@@ -2,12 +2,14 @@
  * Nothing written is dropped: a setting changes what is deployed for each component it names, or is reported with help.
  * That holds for each form of a statement, and with all its optional parts together.
  */
+
 import { expect, test } from "vitest";
 import { once } from "../../../src/base/text/once.ts";
 import { plain } from "../../../src/compiler/artifact.ts";
 import type { Checked } from "../../../src/compiler/compile.ts";
 import type { Target } from "../../../src/compiler/target.ts";
 import type { Resolved } from "../../../src/ir/origins.ts";
+import { userLines } from "../../../src/ir/users.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, errorsOf } from "../../generator/compiled.ts";
 import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";
@@ -39,13 +41,15 @@ function targetsOf({ path, subject }: Sample) {
 }
 
 const documentsOf = once((target: Target) =>
-  once((one: Resolved) =>
-    target
-      .emit(one)
-      .flatMap((file): unknown[] =>
-        file.kind === "yaml" ? file.documents.map(plain) : [file.text],
-      ),
-  ),
+  once((one: Resolved) => {
+    const files = target.emit(one);
+    const documents = files.flatMap((file): unknown[] =>
+      file.kind === "yaml" ? file.documents.map(plain) : [file.text],
+    );
+    // `apply` creates the users, so only the header and the steps name them and their secrets.
+    const users = userLines(one.deployment);
+    return users.length > 0 ? [...documents, users, files[0].header, files[0].steps] : documents;
+  }),
 );
 
 /** The chart has no value for the time to stop, so the header has a patch, which `apply` runs. */

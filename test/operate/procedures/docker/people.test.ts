@@ -64,6 +64,7 @@ async function followAdvice(server, job, said, { last, goesBack }) {
   }
 
   const lines = message
+    .replace(/(?<=To finish it: )milvusc.*/, "`$&`")
     .split("\n")
     .filter((line) => /`milvusc apply|apply it|again|`milvus /.test(line));
   const line = (goesBack && lines.find((text) => /instead|abandon/.test(text))) || lines[0];
