@@ -9,6 +9,7 @@ import { withEarlierRemnants } from "../../apply/kubernetes/operator/remnants.ts
 import type { Plan } from "../../apply/plan.ts";
 import { rollbackMarker } from "../../apply/procedures/launch.ts";
 import type { Copy } from "../../apply/procedures/state.ts";
+import { seriesCodes } from "../../apply/refusals.ts";
 import { replaceDefaultPassword } from "../../apply/secrets/root-password.ts";
 import { hasUsers } from "../../apply/secrets/store.ts";
 import { updateUsers } from "../../apply/users/update.ts";
@@ -226,7 +227,18 @@ export class ProcedureRun implements JobRun {
 
   async #readAcceptedPlan(): Promise<Plan> {
     const plan = await readSettledPlan(this.session, this.#procedure.settles ?? []);
-    if (plan.refusals.length > 0) throw new Refused(plan.refusals);
-    return plan;
+    if (plan.refusals.length === 0) return plan;
+
+    // The usual remedy for another version is an upgrade, which can't begin until the migration has finished.
+    const installed = plan.history?.last.milvus;
+    const blocksUpgrade = this.#procedure.task.kind === "move" && installed !== undefined;
+    const remedy = [
+      `First finish the migration: set \`milvus ${installed}\` in the cluster file, and run \`milvusc apply --move\`.`,
+    ];
+    throw new Refused(
+      plan.refusals.map((refusal) =>
+        blocksUpgrade && seriesCodes.includes(refusal.code) ? { ...refusal, remedy } : refusal,
+      ),
+    );
   }
 }

@@ -63,10 +63,15 @@ async function followAdvice(server, job, said, { last, goesBack }) {
     return last;
   }
 
+  if (message.includes("set the new location in the cluster file")) {
+    server.edit(job.text);
+    return "milvusc apply";
+  }
+
   const lines = message
     .replace(/(?<=To finish it: )milvusc.*/, "`$&`")
     .split("\n")
-    .filter((line) => /`milvusc apply|apply it|again|`milvus /.test(line));
+    .filter((line) => /`milvusc apply|apply it|again|`milvus |Revert the change/.test(line));
   const line = (goesBack && lines.find((text) => /instead|abandon/.test(text))) || lines[0];
   expect(line, server.log).toBeDefined();
 
@@ -75,7 +80,8 @@ async function followAdvice(server, job, said, { last, goesBack }) {
   if (version) setVersion(server, version);
   else if (/change the `milvus` line/i.test(line)) server.edit(newer);
   return (
-    /`(milvusc apply[^`]*)`/.exec(line)?.[1] ?? (/apply it/.test(line) ? "milvusc apply" : last)
+    /`(milvusc apply[^`]*)`/.exec(line)?.[1] ??
+    (/apply it|Revert the change/.test(line) ? "milvusc apply" : last)
   );
 }
 
