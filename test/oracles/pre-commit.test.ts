@@ -249,7 +249,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 900_000);
 
   test("the hooks pass a README at once, and find a note that is an input, and a program in a subfolder", async () => {
-    const [recipe] = await recipesWith("repos:", "README.md");
+    const [recipe] = await recipesWith("id: milvusc-check-yaml");
     const { folder, shell } = await starter("notes");
     const config = `${recipe}      - id: milvusc-build\n`;
     writeFileSync(join(folder, ".pre-commit-config.yaml"), config);
